@@ -24,8 +24,8 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
-    fences,
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection, fences,
 };
 use parking_lot::Mutex;
 use scylla::client::session::Session;
@@ -260,13 +260,13 @@ impl Shared {
     }
 
     /// Reserves capacity for a batch until the guard is dropped, or rejects it.
-    fn hold(self: &Arc<Self>, bytes: usize) -> Result<Reservation, Refused> {
+    fn hold(self: &Arc<Self>, bytes: usize) -> Result<Reservation, WriteRejection> {
         let bytes = i64::try_from(bytes).unwrap_or(i64::MAX);
         let hold = Reservation { shared: self.clone(), bytes };
         let held = self.stats.held_bytes.fetch_add(bytes, Relaxed).saturating_add(bytes);
         let batches = self.stats.held.fetch_add(1, Relaxed) + 1;
         if batches > limits::CASSANDRA_HELD_BATCHES || held > limits::CASSANDRA_HELD_BYTES {
-            return Err(Refused::Busy);
+            return Err(WriteRejection::Busy);
         }
         Ok(hold)
     }
@@ -306,11 +306,11 @@ impl Drop for Reservation {
 }
 
 impl Rows for Cassandra {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         if self.shared.closing.load(Relaxed) {
-            return Some(Refused::Closing);
+            return Some(WriteRejection::Closing);
         }
-        (!self.shared.open() || self.shared.is_nearly_full()).then_some(Refused::Busy)
+        (!self.shared.open() || self.shared.is_nearly_full()).then_some(WriteRejection::Busy)
     }
 
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
@@ -319,7 +319,7 @@ impl Rows for Cassandra {
             Ok(hold) => hold,
             Err(why) => {
                 shared.stats.refused_busy.fetch_add(1, Relaxed);
-                return Box::pin(std::future::ready(Err(WriteError::Refused(why))));
+                return Box::pin(std::future::ready(Err(WriteError::Rejected(why))));
             }
         };
         if self.shared.open() {
@@ -332,10 +332,10 @@ impl Rows for Cassandra {
             let _hold = hold;
             match shared.reach().await {
                 Ok(_) => write::batch(&shared, batch.mutations).await,
-                Err(Unavailable::Closing) => Err(WriteError::Refused(Refused::Closing)),
+                Err(Unavailable::Closing) => Err(WriteError::Rejected(WriteRejection::Closing)),
                 Err(Unavailable::Silent) => {
                     shared.stats.refused_busy.fetch_add(1, Relaxed);
-                    Err(WriteError::Refused(Refused::Busy))
+                    Err(WriteError::Rejected(WriteRejection::Busy))
                 }
             }
         })
@@ -390,8 +390,8 @@ impl Rows for Cassandra {
                 Ok(link) => {
                     claim::claim(&shared, &link, claim::CompareAndSet { table, key, expected, value }).await
                 }
-                Err(Unavailable::Closing) => Err(WriteError::Refused(Refused::Closing)),
-                Err(Unavailable::Silent) => Err(WriteError::Refused(Refused::Busy)),
+                Err(Unavailable::Closing) => Err(WriteError::Rejected(WriteRejection::Closing)),
+                Err(Unavailable::Silent) => Err(WriteError::Rejected(WriteRejection::Busy)),
             }
         })
     }

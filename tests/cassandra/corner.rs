@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 /// A view of the store with salted partition keys.
@@ -25,7 +25,7 @@ impl Corner {
 }
 
 impl Rows for Corner {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.store.admits()
     }
 

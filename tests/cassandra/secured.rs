@@ -9,7 +9,7 @@ use holdfast::cassandra::options::{Credentials, Options, Tls};
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::runtime::Real;
 use holdfast::store::rows::contract::{put, whole};
-use holdfast::store::rows::{Batch, FenceKey, FenceState, Refused, Rows as _, Table};
+use holdfast::store::rows::{Batch, FenceKey, FenceState, Rows as _, Table, WriteRejection};
 
 use crate::{contact_points, keyspace};
 
@@ -81,7 +81,7 @@ async fn wrong_password_is_rejected_and_reported() {
     });
     let reported = reported.await.expect("the store reports the error");
     assert!(!reported.contains("a guess"), "{reported}");
-    assert_eq!(store.admits(), Some(Refused::Busy));
+    assert_eq!(store.admits(), Some(WriteRejection::Busy));
     store.close();
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use super::command::{Answer, Command, Join, Reason, Refusal};
+use super::command::{Answer, Command, Join, Reason, Rejection};
 use super::map::{Holding, IncarnationInfo, Map, Node, State};
 use super::spread::{least_loaded, loads};
 use super::words::{Epoch, Incarnation, NodeName, Shard};
@@ -13,15 +13,15 @@ use crate::limits;
 ///
 /// # Errors
 /// Returns the reason if the command is rejected. The map is then unchanged.
-pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Refusal> {
+pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Rejection> {
     if let Command::Found { generation, shards } = command {
         return bootstrap(map, *generation, *shards);
     }
     if !map.is_founded() {
-        return Err(Refusal::NotFounded);
+        return Err(Rejection::NotFounded);
     }
     match command {
-        Command::Found { .. } => Err(Refusal::AlreadyFounded),
+        Command::Found { .. } => Err(Rejection::AlreadyFounded),
         Command::Join(what) => join(map, what, Incarnation(index)),
         Command::Depose { incarnation, reason } => depose(map, *incarnation, *reason),
         Command::Release { shard, epoch, by, to } => {
@@ -35,22 +35,22 @@ pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Ref
     }
 }
 
-fn bootstrap(map: &mut Map, generation: u32, shards: u16) -> Result<Answer, Refusal> {
+fn bootstrap(map: &mut Map, generation: u32, shards: u16) -> Result<Answer, Rejection> {
     if map.is_founded() {
         let same = map.generation == generation && map.shard_count() == shards;
-        return if same { Ok(Answer::Unchanged) } else { Err(Refusal::AlreadyFounded) };
+        return if same { Ok(Answer::Unchanged) } else { Err(Rejection::AlreadyFounded) };
     }
     let is_valid =
         (1..=limits::GENERATION_MAX).contains(&generation) && (1..=limits::SHARDS_MAX).contains(&shards);
     if !is_valid {
-        return Err(Refusal::Malformed);
+        return Err(Rejection::Malformed);
     }
     map.generation = generation;
     map.shards = vec![Holding { owner: None, epoch: Epoch::new(generation, 0) }; usize::from(shards)];
     Ok(Answer::Done)
 }
 
-fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Answer, Refusal> {
+fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Answer, Rejection> {
     let joins = map.nodes.get(&join.node).map(|node| node.joins.clone()).unwrap_or_default();
     if let Some((_, given)) = joins.iter().find(|(nonce, _)| *nonce == join.nonce) {
         return Ok(Answer::Joined(*given));
@@ -67,19 +67,19 @@ fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Answer, 
     Ok(Answer::Joined(incarnation))
 }
 
-fn may_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Refusal> {
+fn may_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Rejection> {
     let is_valid = join.node.is_well_formed()
         && join.addresses.is_well_formed()
         && join.zone.len() <= limits::NAME_BYTES_MAX
         && incarnation > map.newest;
     if !is_valid {
-        return Err(Refusal::Malformed);
+        return Err(Rejection::Malformed);
     }
     if join.level < map.level {
-        return Err(Refusal::LevelNotAnnounced);
+        return Err(Rejection::LevelNotAnnounced);
     }
     let has_room = map.nodes.contains_key(&join.node) || map.nodes.len() < limits::NODES_MAX;
-    if has_room && map.incarnations.len() < limits::INCARNATIONS_MAX { Ok(()) } else { Err(Refusal::Full) }
+    if has_room && map.incarnations.len() < limits::INCARNATIONS_MAX { Ok(()) } else { Err(Rejection::Full) }
 }
 
 fn node_of(join: &Join, incarnation: Incarnation, mut joins: VecDeque<(super::Nonce, Incarnation)>) -> Node {
@@ -91,9 +91,9 @@ fn node_of(join: &Join, incarnation: Incarnation, mut joins: VecDeque<(super::No
     Node { incarnation, addresses, zone, level, joins }
 }
 
-fn depose(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Answer, Refusal> {
+fn depose(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Answer, Rejection> {
     match map.state(incarnation) {
-        None => Err(Refusal::UnknownIncarnation),
+        None => Err(Rejection::UnknownIncarnation),
         Some(State::Deposed | State::Gone) => Ok(Answer::Unchanged),
         Some(State::Up | State::Draining) => {
             evict(map, incarnation, reason);
@@ -163,10 +163,10 @@ fn loads_without(
     loads
 }
 
-fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Refusal> {
+fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Rejection> {
     match map.state(incarnation) {
-        None => Err(Refusal::UnknownIncarnation),
-        Some(State::Up | State::Draining) => Err(Refusal::NotDeposed),
+        None => Err(Rejection::UnknownIncarnation),
+        Some(State::Up | State::Draining) => Err(Rejection::NotDeposed),
         Some(State::Gone) => Ok(Answer::Unchanged),
         Some(State::Deposed) => {
             map.incarnations.entry(incarnation).and_modify(|info| info.state = State::Gone);
@@ -185,9 +185,9 @@ fn prune(map: &mut Map) {
     }
 }
 
-fn drain(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Refusal> {
+fn drain(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Rejection> {
     match map.state(incarnation) {
-        None => Err(Refusal::UnknownIncarnation),
+        None => Err(Rejection::UnknownIncarnation),
         Some(State::Draining | State::Deposed | State::Gone) => Ok(Answer::Unchanged),
         Some(State::Up) => {
             map.incarnations.entry(incarnation).and_modify(|info| info.state = State::Draining);
@@ -196,22 +196,22 @@ fn drain(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Refusal> {
     }
 }
 
-fn set_level(map: &mut Map, level: u32) -> Result<Answer, Refusal> {
+fn set_level(map: &mut Map, level: u32) -> Result<Answer, Rejection> {
     if level <= map.level {
-        return if level == map.level { Ok(Answer::Unchanged) } else { Err(Refusal::LevelLowered) };
+        return if level == map.level { Ok(Answer::Unchanged) } else { Err(Rejection::LevelLowered) };
     }
     // A node that is down may return with its old release, so it counts until it is removed with `Forget`.
     if map.nodes.is_empty() || map.nodes.values().any(|node| node.level < level) {
-        return Err(Refusal::LevelNotAnnounced);
+        return Err(Rejection::LevelNotAnnounced);
     }
     map.level = level;
     Ok(Answer::Done)
 }
 
-fn forget(map: &mut Map, name: &NodeName) -> Result<Answer, Refusal> {
+fn forget(map: &mut Map, name: &NodeName) -> Result<Answer, Rejection> {
     let Some(node) = map.nodes.get(name) else { return Ok(Answer::Unchanged) };
     if map.state(node.incarnation) != Some(State::Gone) {
-        return Err(Refusal::NotGone);
+        return Err(Rejection::NotGone);
     }
     map.nodes.remove(name);
     Ok(Answer::Done)

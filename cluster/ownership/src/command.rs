@@ -107,7 +107,7 @@ pub enum Answer {
 
 /// Why a command was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum Refusal {
+pub enum Rejection {
     /// The first command must be `Found`.
     #[error("the cluster is not bootstrapped yet")]
     NotFounded,

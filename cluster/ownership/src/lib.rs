@@ -22,7 +22,7 @@ mod words;
 mod tests;
 
 pub use apply::apply;
-pub use command::{Answer, Command, Join, Reason, Refusal};
+pub use command::{Answer, Command, Join, Reason, Rejection};
 pub use map::{Holding, IncarnationInfo, Map, Node, State, View};
 pub use spread::surplus;
 pub use words::{Addresses, Epoch, Incarnation, NodeName, Nonce, Shard};

@@ -82,7 +82,7 @@ impl History {
                 false
             }
             Err(ProposeError::NoLeader | ProposeError::Busy) => false,
-            Err(ProposeError::Refused(refusal)) => panic!("a release was rejected: {refusal}"),
+            Err(ProposeError::Rejected(rejection)) => panic!("a release was rejected: {rejection}"),
         }
     }
 

@@ -7,7 +7,7 @@ use tokio::time::{Instant, timeout_at};
 use super::Cluster;
 use super::status::Counters;
 use crate::limits;
-use crate::ownership::{Answer, Command, Refusal};
+use crate::ownership::{Answer, Command, Rejection};
 use crate::raft::{Attempt, LeaderReply, LeaderRequest};
 use crate::transport::Peer;
 
@@ -16,7 +16,7 @@ use crate::transport::Peer;
 pub enum ProposeError {
     /// The map rejected it. Nothing changed.
     #[error("rejected: {0}")]
-    Refused(#[from] Refusal),
+    Rejected(#[from] Rejection),
     /// It may be applied, now or later. Proposing it again is safe.
     #[error("the outcome is unknown")]
     Unknown,
@@ -61,7 +61,7 @@ impl Cluster {
         match self.ask(LeaderRequest::Propose(command), until).await {
             Ok(LeaderReply::Proposed { index, reply }) => {
                 self.applied(index, until).await?;
-                reply.map_err(ProposeError::Refused)
+                reply.map_err(ProposeError::Rejected)
             }
             Ok(_) | Err(TimedOut::Unknown) => Err(ProposeError::Unknown),
             Err(TimedOut::Unsent) => Err(ProposeError::NoLeader),

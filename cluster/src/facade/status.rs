@@ -70,7 +70,7 @@ impl Counters {
     pub(super) fn count(&self, outcome: &Result<Answer, ProposeError>) {
         match outcome {
             Ok(_) => Self::add(&self.answered),
-            Err(ProposeError::Refused(_)) => {
+            Err(ProposeError::Rejected(_)) => {
                 Self::add(&self.answered);
                 Self::add(&self.refused);
             }

@@ -97,9 +97,9 @@ pub const STEADY: Duration = Duration::from_millis(500);
 /// The maximum reconnection backoff.
 pub const RETRY_LAST: Duration = Duration::from_secs(1);
 /// The initial backoff after a rejected handshake, whose cause usually outlasts a network error.
-pub const REFUSED_FIRST: Duration = Duration::from_secs(1);
+pub const REJECTED_BACKOFF_FIRST: Duration = Duration::from_secs(1);
 /// The maximum backoff after a rejected handshake.
-pub const REFUSED_LAST: Duration = Duration::from_secs(10);
+pub const REJECTED_BACKOFF_MAX: Duration = Duration::from_secs(10);
 /// The maximum number of entries in the handshake backoff table, and in the table of known addresses.
 pub const HELD_BACK: usize = 1024;
 /// How often a blocked connection checks whether a simulated network partition has ended.

@@ -25,11 +25,11 @@ mod wire;
 mod words;
 
 pub use calls::{
-    CallError, Calls, Handler, NotSent, Push, PushError, Pushed, Refused, Subscription, Unknown,
+    CallError, CallRejection, Calls, Handler, NotSent, Push, PushError, Pushed, Subscription, Unknown,
 };
 pub use counters::{LinkCounters, LinkFigures};
 pub use dial::{DialError, Dialer, DialerTls};
-pub use hello::{HelloError, HelloRefusal, Identity, IdentityError, TlsFault};
+pub use hello::{HelloError, HelloRejection, Identity, IdentityError, TlsFault};
 pub use pipe::{Broken, Pipe, PipeHandler};
 pub use pool::{ConnectError, LinkState, Links, Observer};
 pub use port::{Met, Port, Services};

@@ -178,7 +178,7 @@ impl Port {
     fn record_rejection(&self, error: &HelloError, from: SocketAddr) {
         count(match error {
             HelloError::Secret => &self.counters.refused_secret,
-            HelloError::Refused(_) => &self.counters.refused_named,
+            HelloError::Rejected(_) => &self.counters.refused_named,
             HelloError::Tls(_) => &self.counters.refused_tls,
             _ => &self.counters.broken_hellos,
         });

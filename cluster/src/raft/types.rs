@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::machine::Machine;
-use crate::ownership::{Answer, Command, Refusal};
+use crate::ownership::{Answer, Command, Rejection};
 use crate::transport::Peer;
 
 openraft::declare_raft_types!(
@@ -17,7 +17,7 @@ openraft::declare_raft_types!(
 
 /// The result of applying an entry, or `None` if it is not a command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reply(pub Option<Result<Answer, Refusal>>);
+pub struct Reply(pub Option<Result<Answer, Rejection>>);
 
 /// The running member.
 pub type Raft = openraft::Raft<Types, Machine>;

@@ -237,7 +237,10 @@ async fn a_second_bootstrap_and_members_of_another_cluster_are_rejected() {
     let network = Network::default();
     let first = Members::new(Wire::Local(network.clone()), 1).founded(16).await;
     let again = first.cluster(0).bootstrap(8, 16, WAIT).await;
-    assert!(matches!(again, Err(BootstrapError::Member | BootstrapError::Propose(ProposeError::Refused(_)))));
+    assert!(matches!(
+        again,
+        Err(BootstrapError::Member | BootstrapError::Propose(ProposeError::Rejected(_)))
+    ));
     let other = Members::new(Wire::Local(network), 2).named_from(1).founded_by_one(16).await;
     let soon = Duration::from_millis(500);
     let refused = first.cluster(0).join(&[other.peer(0)], soon).await;

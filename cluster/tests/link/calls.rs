@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_cluster::link::{CallError, NotSent, Refused, Unknown, limits};
+use holdfast_cluster::link::{CallError, CallRejection, NotSent, Unknown, limits};
 
 use super::support::{ECHO, GATED, HANG, HUGE, Node, PANIC, REFUSE, TIMEOUT, WHO, calls_to, soon, until};
 
@@ -16,8 +16,8 @@ async fn a_call_returns_the_response_of_its_peer() {
     assert_eq!(calls.call(ECHO, "hello".into(), TIMEOUT).await, Ok("hello".into()));
     assert_eq!(calls.call(ECHO, Bytes::new(), TIMEOUT).await, Ok(Bytes::new()));
     assert_eq!(calls.call(WHO, Bytes::new(), TIMEOUT).await, Ok("a#3".into()));
-    let refused = Refused { code: REFUSE, body: "why".into() };
-    assert_eq!(calls.call(REFUSE, "why".into(), TIMEOUT).await, Err(CallError::Refused(refused)));
+    let refused = CallRejection { code: REFUSE, body: "why".into() };
+    assert_eq!(calls.call(REFUSE, "why".into(), TIMEOUT).await, Err(CallError::Rejected(refused)));
 }
 
 #[tokio::test(flavor = "multi_thread")]

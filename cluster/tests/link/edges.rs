@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_cluster::link::{
-    Addressee, ConnectionKind, DialError, Dialer, Handler, HelloError, HelloRefusal, Identity, LinkCounters,
-    LinkFigures, Links, Peer, Port, Services,
+    Addressee, ConnectionKind, DialError, Dialer, Handler, HelloError, HelloRejection, Identity,
+    LinkCounters, LinkFigures, Links, Peer, Port, Services,
 };
 use tokio::net::TcpListener;
 
@@ -88,6 +88,6 @@ async fn edge_and_node_secrets_are_not_interchangeable() {
 async fn a_node_without_an_edge_handler_rejects_edges() {
     let node = Node::start(false).await;
     let error = failed(&node, &edge("of edges"), ConnectionKind::Edge).await;
-    assert!(matches!(error, HelloError::Refused(HelloRefusal::Lane)), "{error:?}");
+    assert!(matches!(error, HelloError::Rejected(HelloRejection::Lane)), "{error:?}");
     assert!(dialer("a").dial(&node.addr, to("b"), ConnectionKind::Calls).await.is_ok());
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use aws_lc_rs::hmac;
 use bytes::Bytes;
 use holdfast_cluster::link::{
-    Calls, ConnectionKind, DialError, Dialer, HelloError, HelloRefusal, Identity, Links, Peer, PipeLane,
+    Calls, ConnectionKind, DialError, Dialer, HelloError, HelloRejection, Identity, Links, Peer, PipeLane,
     Port, Services, Tunnel,
 };
 use holdfast_testkit::relay::Relay;
@@ -133,5 +133,5 @@ async fn an_old_node_is_dialed_until_encryption_is_required() {
 
     a.identity().require_encryption();
     let (pipe, _old) = tokio::join!(dial(), accept_as_old_release(&listener));
-    assert!(matches!(pipe, Err(DialError::Hello(HelloError::Refused(HelloRefusal::Version)))), "{pipe:?}");
+    assert!(matches!(pipe, Err(DialError::Hello(HelloError::Rejected(HelloRejection::Version)))), "{pipe:?}");
 }

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use holdfast_cluster::link::{
-    Addressee, ConnectionKind, DialError, HelloError, HelloRefusal, PipeLane, limits,
+    Addressee, ConnectionKind, DialError, HelloError, HelloRejection, PipeLane, limits,
 };
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
 use super::support::{Node, dialer, dialer_of, soon, to, until};
 
-async fn refusal(
+async fn rejection(
     node: &Node,
     dialer: &holdfast_cluster::link::Dialer,
     to: Addressee,
@@ -36,8 +36,8 @@ async fn a_handshake_with_the_same_secret_identifies_the_peer() {
 async fn a_wrong_secret_is_rejected_without_revealing_the_node() {
     let b = Node::start("b").await;
     let stranger = dialer_of("blue", "a", "guess");
-    let error = refusal(&b, &stranger, to("b"), ConnectionKind::Calls).await;
-    assert!(matches!(error, HelloError::Secret) && error.is_refusal(), "{error:?}");
+    let error = rejection(&b, &stranger, to("b"), ConnectionKind::Calls).await;
+    assert!(matches!(error, HelloError::Secret) && error.is_rejection(), "{error:?}");
     until("the failed handshake is counted", || b.figures().refused_secret == 1).await;
     assert_eq!(b.figures().welcomed, 0);
     assert_eq!(stranger.counters().figures().hellos_refused, 1);
@@ -47,18 +47,21 @@ async fn a_wrong_secret_is_rejected_without_revealing_the_node() {
 async fn a_wrong_cluster_node_or_connection_kind_gets_a_specific_error() {
     let b = Node::start_with("b", "secret", false).await;
     let of = |error| match error {
-        HelloError::Refused(refusal) => refusal,
+        HelloError::Rejected(rejection) => rejection,
         other => panic!("{other:?}"),
     };
     let green = dialer_of("green", "a", "secret");
-    assert_eq!(of(refusal(&b, &green, to("b"), ConnectionKind::Calls).await), HelloRefusal::Cluster);
+    assert_eq!(of(rejection(&b, &green, to("b"), ConnectionKind::Calls).await), HelloRejection::Cluster);
     let a = dialer("a");
-    assert_eq!(of(refusal(&b, &a, to("c"), ConnectionKind::Calls).await), HelloRefusal::Addressee);
-    assert_eq!(of(refusal(&b, &a, to("b"), ConnectionKind::Pipe(PipeLane::Ask)).await), HelloRefusal::Lane);
-    assert_eq!(of(refusal(&b, &a, to("b"), ConnectionKind::Beats).await), HelloRefusal::Lane);
+    assert_eq!(of(rejection(&b, &a, to("c"), ConnectionKind::Calls).await), HelloRejection::Addressee);
     assert_eq!(
-        of(refusal(&b, &dialer("b"), Addressee::Any, ConnectionKind::Calls).await),
-        HelloRefusal::Itself
+        of(rejection(&b, &a, to("b"), ConnectionKind::Pipe(PipeLane::Ask)).await),
+        HelloRejection::Lane
+    );
+    assert_eq!(of(rejection(&b, &a, to("b"), ConnectionKind::Beats).await), HelloRejection::Lane);
+    assert_eq!(
+        of(rejection(&b, &dialer("b"), Addressee::Any, ConnectionKind::Calls).await),
+        HelloRejection::Itself
     );
     until("all rejections are counted", || b.figures().refused_named == 5).await;
 }
@@ -67,7 +70,7 @@ async fn a_wrong_cluster_node_or_connection_kind_gets_a_specific_error() {
 async fn a_server_without_the_secret_is_rejected() {
     // An impostor can imitate everything that the real node sends, except the proof.
     let b = Node::start_with("b", "another secret", true).await;
-    let error = refusal(&b, &dialer("a"), to("b"), ConnectionKind::Calls).await;
+    let error = rejection(&b, &dialer("a"), to("b"), ConnectionKind::Calls).await;
     assert!(matches!(error, HelloError::Secret));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let addr = listener.local_addr().unwrap().to_string();

@@ -8,8 +8,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use holdfast_cluster::link::{
-    Addressee, Calls, ConnectionKind, DialError, Dialer, DialerTls, Handler, Identity, LinkCounters,
-    LinkFigures, PeerId, Pipe, PipeHandler, PipeLane, Port, Push, Refused, Services,
+    Addressee, CallRejection, Calls, ConnectionKind, DialError, Dialer, DialerTls, Handler, Identity,
+    LinkCounters, LinkFigures, PeerId, Pipe, PipeHandler, PipeLane, Port, Push, Services,
 };
 use holdfast_testkit::ports::Reserved;
 use rustls::ServerConfig;
@@ -54,7 +54,7 @@ impl Drop for Mark<'_> {
 }
 
 impl Handler for Work {
-    fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, Refused>> {
+    fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
             self.begun.fetch_add(1, Ordering::SeqCst);
             let _mark = Mark(&self.ended);
@@ -68,7 +68,7 @@ impl Handler for Work {
                     self.gate.notified().await;
                     Ok(body)
                 }
-                _ => Err(Refused { code: method, body }),
+                _ => Err(CallRejection { code: method, body }),
             }
         })
     }

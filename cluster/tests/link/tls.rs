@@ -123,7 +123,7 @@ async fn a_peer_without_a_trusted_certificate_is_rejected() {
     let old = authority.issue_until(time::OffsetDateTime::now_utc() - time::Duration::days(1));
     for own in [None, Some(other.issue()), Some(old)] {
         let dialer = tls_dialer("a", "secret", authority.client_tls_with(own, Some(NAME)));
-        assert!(matches!(fault(&dialer, &addr).await, TlsFault::Refused(_)));
+        assert!(matches!(fault(&dialer, &addr).await, TlsFault::Rejected(_)));
     }
     // The dialer also rejects a server from another authority.
     let dialer = tls_dialer("a", "secret", other.client_tls_of(Some(&authority)));

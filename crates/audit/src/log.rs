@@ -193,7 +193,7 @@ impl AuditLog {
             }
             // The reserve of a full store is for conversations and erasures.
             if let Some(reason) = self.0.rows.admits() {
-                return Err(WriteError::Refused(reason).into());
+                return Err(WriteError::Rejected(reason).into());
             }
             self.write(&entries).await?;
             self.0.queue.lock().remove_stored(entries.len());

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_store::metrics;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 use crate::cipher::{DeterministicCipher, TAG_BYTES};
@@ -119,7 +119,7 @@ impl Encrypted {
 }
 
 impl Rows for Encrypted {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.inner.admits()
     }
 

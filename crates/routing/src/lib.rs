@@ -27,7 +27,7 @@ pub use self::explain::WaitReport;
 pub use self::proposals::Proposal;
 pub use self::request::Ignored;
 
-use holdfast_base::limits::{AVOID_MAX, REFUSED_PAUSE, SEEKS_MAX};
+use holdfast_base::limits::{AVOID_MAX, REJECTED_PROPOSAL_PAUSE, SEEKS_MAX};
 use holdfast_base::types::routing::{Availability, RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_config::center::Center;
@@ -174,7 +174,7 @@ impl Matchmaker {
     /// The agent's journal rejected the reservation. The request waits again, and the agent is paused briefly.
     pub fn denied(&mut self, reservation: ReservationId, now: Time) {
         if let Some(agent) = self.end_proposal(reservation) {
-            self.roster.pause(&agent, now.plus(REFUSED_PAUSE));
+            self.roster.pause(&agent, now.plus(REJECTED_PROPOSAL_PAUSE));
         }
     }
 

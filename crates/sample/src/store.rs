@@ -9,7 +9,7 @@ use bytes::Bytes;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, ReadError, Refused, Rows, Swap, Table, WriteError};
+use holdfast_store::store::rows::{Batch, ReadError, Rows, Swap, Table, WriteError, WriteRejection};
 
 use crate::configuration::configuration;
 use crate::simulation::Simulation;
@@ -61,7 +61,7 @@ pub async fn fill(
         mutations = simulation.next_rows(BATCH_ROWS)?;
         let mut result = pending.await;
         for _ in 1..ATTEMPTS {
-            if !matches!(result, Err(WriteError::Unknown(_) | WriteError::Refused(Refused::Busy))) {
+            if !matches!(result, Err(WriteError::Unknown(_) | WriteError::Rejected(WriteRejection::Busy))) {
                 break;
             }
             runtime.sleep(RETRY_AFTER).await;

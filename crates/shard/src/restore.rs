@@ -16,8 +16,8 @@ use holdfast_store::store::journal::row::Stored;
 use holdfast_store::store::journal::{Epoch, Unreadable, keys, lists};
 use holdfast_store::store::reading::{self, PartitionRows, Proof};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 /// Milliseconds by which the clocks of two nodes may differ.
@@ -200,7 +200,7 @@ impl Rows for Rebased {
         self.rows.write(batch)
     }
 
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.rows.admits()
     }
 

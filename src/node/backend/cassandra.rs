@@ -86,19 +86,19 @@ pub(super) async fn start(
     runtime: &Arc<dyn Runtime>,
     (lifecycle, peer): (&Lifecycle, Peering),
 ) -> anyhow::Result<Running> {
-    let refusal = SchemaGate::default();
-    let check = refusal.check(&settings.store.cassandra.keyspace);
+    let rejection = SchemaGate::default();
+    let check = rejection.check(&settings.store.cassandra.keyspace);
     let store = Cassandra::open(runtime.clone(), options(settings), check);
     let stats = store.stats();
     metrics::before_scrape(move || figures::cassandra(&stats));
     let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.
-    let mut facts = starting.wait_until_checked(&refusal, lifecycle, None).await?;
+    let mut facts = starting.wait_until_checked(&rejection, lifecycle, None).await?;
     let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
     let cipher = keys.as_ref().map(Keys::cipher);
     if cipher.is_some() {
-        facts = starting.wait_until_checked(&refusal, lifecycle, cipher.as_ref()).await?;
+        facts = starting.wait_until_checked(&rejection, lifecycle, cipher.as_ref()).await?;
     }
     let given = &settings.store.cassandra;
     // Space fence checks at least as far apart as writes. Otherwise, every shard with rows in one write
@@ -149,13 +149,13 @@ impl Starting<'_> {
     /// Repeats the preflight checks until they pass or fail permanently.
     async fn wait_until_checked(
         &self,
-        refusal: &SchemaGate,
+        rejection: &SchemaGate,
         lifecycle: &Lifecycle,
         cipher: Option<&RowCipher>,
     ) -> anyhow::Result<Facts> {
         let (mut pause, longest) = limits::START_AGAIN_MS;
         loop {
-            self.wait_until_reachable(refusal, lifecycle).await?;
+            self.wait_until_reachable(rejection, lifecycle).await?;
             match self.checked(cipher).await {
                 Ok(facts) => return Ok(facts),
                 Err(PreflightError::Refused(error)) => return Err(error),
@@ -170,14 +170,18 @@ impl Starting<'_> {
     }
 
     /// Waits until Cassandra is reachable. Fails if its schema is unusable.
-    async fn wait_until_reachable(&self, refusal: &SchemaGate, lifecycle: &Lifecycle) -> anyhow::Result<()> {
+    async fn wait_until_reachable(
+        &self,
+        rejection: &SchemaGate,
+        lifecycle: &Lifecycle,
+    ) -> anyhow::Result<()> {
         loop {
             let pause = self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0));
             tokio::select! {
                 () = self.store.reachable() => return Ok(()),
                 () = pause => {}
             }
-            if let Some(why) = refusal.why() {
+            if let Some(why) = rejection.why() {
                 bail!(why);
             }
             lifecycle
@@ -219,9 +223,9 @@ impl SchemaGate {
 
     /// The schema check that every new driver session must pass.
     fn check(&self, keyspace: &str) -> Check {
-        let refusal = self.clone();
+        let rejection = self.clone();
         let keyspace = keyspace.to_owned();
-        Arc::new(move |session| Box::pin(refusal.clone().check_schema(session, keyspace.clone())))
+        Arc::new(move |session| Box::pin(rejection.clone().check_schema(session, keyspace.clone())))
     }
 
     async fn check_schema(self, session: Arc<Session>, keyspace: String) -> Result<(), String> {

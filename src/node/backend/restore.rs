@@ -335,7 +335,7 @@ impl Replay {
         let request = ActRequest { by: Actor::System, id, after: None, act };
         match self.router.ask(Principal::of(Actor::System), session, request).await {
             // A rejection means that the conversation has ended, or does not contain the data to remove.
-            Ok(_) | Err(RequestError::Refused(_)) => Ok(()),
+            Ok(_) | Err(RequestError::Rejected(_)) => Ok(()),
             Err(error) => Err(error.into()),
         }
     }

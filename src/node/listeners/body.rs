@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::http::{Request, header};
-use holdfast_base::limits::{REFUSED_LISTENS, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
+use holdfast_base::limits::{REJECTED_UPLOAD_DRAIN, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
 use holdfast_shard_api::api::Wait;
 use holdfast_store::runtime::Runtime;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
@@ -111,7 +111,7 @@ impl Drop for Timed {
     fn drop(&mut self) {
         let State::Open(incoming) = std::mem::replace(&mut self.state, State::Complete) else { return };
         if self.is_sending && !incoming.is_end_stream() {
-            let deadline = self.runtime.sleep(Duration::from_millis(REFUSED_LISTENS));
+            let deadline = self.runtime.sleep(Duration::from_millis(REJECTED_UPLOAD_DRAIN));
             self.runtime.spawn(Box::pin(async move {
                 tokio::select! {
                     () = discard(incoming) => {}

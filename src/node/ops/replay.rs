@@ -11,7 +11,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_outbound::json::time::{self, Moment};
 use holdfast_shard_api::api::{Principal, RecordQuery, RequestError, StaffRouter};
 
@@ -59,7 +59,7 @@ async fn waits(
     let query =
         RecordQuery { from: Some(from), to: Some(to), limit: SESSIONS, cursor, ..RecordQuery::default() };
     let page = router.records(Principal::of(Actor::System), query).await.map_err(|error| match error {
-        RequestError::Refused(Refusal::Malformed { .. }) => {
+        RequestError::Rejected(Rejection::Malformed { .. }) => {
             malformed("`cursor` must be that of the previous page")
         }
         other => closed(other),
@@ -82,7 +82,9 @@ async fn session_waits(
         let page = match router.page(Principal::of(Actor::System), head.id, from, limits::PAGE_EVENTS).await {
             Ok(page) => page,
             // A session that was removed since it was listed, or is unreadable, must not block every replay.
-            Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased) | RequestError::Quarantined) => {
+            Err(
+                RequestError::Rejected(Rejection::NoSession | Rejection::Erased) | RequestError::Quarantined,
+            ) => {
                 break;
             }
             Err(error) => return Err(error),

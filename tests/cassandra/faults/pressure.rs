@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::future::{join, join_all};
 use holdfast::limits;
 use holdfast::store::rows::contract::put;
-use holdfast::store::rows::{Batch, Refused, Rows, Table, WriteError};
+use holdfast::store::rows::{Batch, Rows, Table, WriteError, WriteRejection};
 use tokio::time::Instant;
 
 use super::fixture::{Fixture, in_time, write};
@@ -39,7 +39,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
         tokio::task::yield_now().await;
     }
     eprintln!("{} writes of {WRITE_BYTES} bytes were accepted", waiting.len());
-    assert_eq!(fixture.store.admits(), Some(Refused::Busy));
+    assert_eq!(fixture.store.admits(), Some(WriteRejection::Busy));
     // A caller that skips the admission check is rejected at the hard limit.
     let mut pushed = Vec::new();
     for row in 0..2 * limits::CASSANDRA_HELD_BYTES as usize / WRITE_BYTES {
@@ -53,7 +53,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     let (outcomes, waited) = in_time("failing the writes to frozen servers", answers).await;
     assert!(outcomes.iter().all(Result::is_err), "nothing is stored");
     assert!(
-        outcomes.contains(&Err(WriteError::Refused(Refused::Busy))),
+        outcomes.contains(&Err(WriteError::Rejected(WriteRejection::Busy))),
         "writes beyond the hard limit are rejected"
     );
     let unknown = waited.iter().filter(|outcome| matches!(outcome, Err(WriteError::Unknown(_)))).count();
@@ -64,7 +64,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
         }
     })
     .await;
-    assert_eq!(fixture.store.admits(), Some(Refused::Busy), "new input is rejected");
+    assert_eq!(fixture.store.admits(), Some(WriteRejection::Busy), "new input is rejected");
     fixture.proxies.iter().for_each(|proxy| proxy.freeze(false));
     in_time("reconnecting", fixture.store.reachable()).await;
     fixture.store_at_last(&[put(Table::Journal, &fixture.key("thawed"), b"k", b"v")]).await;

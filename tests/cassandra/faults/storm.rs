@@ -46,7 +46,7 @@ async fn writer(fixture: &Fixture, partition: &Bytes) -> usize {
         loop {
             match write(&fixture.store, &row).await {
                 Ok(()) => break,
-                Err(WriteError::Unknown(_) | WriteError::Refused(_)) => repeats += 1,
+                Err(WriteError::Unknown(_) | WriteError::Rejected(_)) => repeats += 1,
             }
         }
     }

@@ -8,7 +8,7 @@ use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::limits;
 use holdfast::runtime::Real;
 use holdfast::store::rows::contract::{put, whole};
-use holdfast::store::rows::{Batch, FenceKey, Refused, Rows, Table, WriteError};
+use holdfast::store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
 
 use super::wire::Wire;
 use crate::{contact_points, keyspace};
@@ -28,7 +28,7 @@ async fn recovers_from_outage() {
     let options = Options { contact_points: vec![wire.address.clone()], ..prepared };
     let store = Cassandra::open(Real::start(), options, unchecked());
 
-    assert_eq!(store.admits(), Some(Refused::Busy), "input is rejected until there is a session");
+    assert_eq!(store.admits(), Some(WriteRejection::Busy), "input is rejected until there is a session");
     assert!(store.trouble().is_some(), "the store reports why it is unavailable");
     assert_unavailable(&store).await;
 
@@ -40,7 +40,7 @@ async fn recovers_from_outage() {
     assert_eq!(store.write(batch(b"before")).await, Ok(()));
 
     wire.cut();
-    within("opening the circuit breaker", until(|| store.admits() == Some(Refused::Busy))).await;
+    within("opening the circuit breaker", until(|| store.admits() == Some(WriteRejection::Busy))).await;
     assert_unavailable(&store).await;
     assert!(
         store.stats().circuit_opened.load(std::sync::atomic::Ordering::Relaxed) >= 1,
@@ -54,9 +54,9 @@ async fn recovers_from_outage() {
     let page = store.read(whole(Table::Journal, &partition)).await.expect("reads should work again");
     assert_eq!(page.rows.len(), 2, "the rows from before and after the outage should both exist");
     store.close();
-    assert_eq!(store.admits(), Some(Refused::Closing));
+    assert_eq!(store.admits(), Some(WriteRejection::Closing));
     let refused = store.write(batch(b"late")).await;
-    assert_eq!(refused, Err(WriteError::Refused(Refused::Closing)), "a closed store rejects writes");
+    assert_eq!(refused, Err(WriteError::Rejected(WriteRejection::Closing)), "a closed store rejects writes");
 }
 
 /// Checks that requests fail quickly, and that writes are reported as definitely not stored.
@@ -69,7 +69,7 @@ async fn assert_unavailable(store: &Cassandra) {
     let fence_check = store.check_fence(FenceKey { generation: 1, number: 1 });
     let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, fence_check) }).await;
     let (write, read, fence_check) = answers.expect("requests should fail quickly during an outage");
-    assert_eq!(write, Err(WriteError::Refused(Refused::Busy)), "the write should be rejected");
+    assert_eq!(write, Err(WriteError::Rejected(WriteRejection::Busy)), "the write should be rejected");
     assert!(read.is_err() && fence_check.is_err(), "reads and fence checks fail");
 }
 

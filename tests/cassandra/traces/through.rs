@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 /// Replaces `Rows::write`.
@@ -43,7 +44,7 @@ impl Through {
 }
 
 impl Rows for Through {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.rows.admits()
     }
 

@@ -5,7 +5,7 @@ mod properties;
 mod scripts;
 
 use super::{
-    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, Refusal, Shard, apply,
+    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, Rejection, Shard, apply,
 };
 
 /// A map, and the log index of the last command applied to it.
@@ -22,7 +22,7 @@ impl Log {
         log
     }
 
-    fn put(&mut self, command: &Command) -> Result<Answer, Refusal> {
+    fn put(&mut self, command: &Command) -> Result<Answer, Rejection> {
         self.index += 1;
         apply(&mut self.map, command, self.index)
     }
@@ -35,11 +35,11 @@ impl Log {
         }
     }
 
-    fn depose(&mut self, incarnation: Incarnation) -> Result<Answer, Refusal> {
+    fn depose(&mut self, incarnation: Incarnation) -> Result<Answer, Rejection> {
         self.put(&Command::Depose { incarnation, reason: Reason::Silent })
     }
 
-    fn release(&mut self, shard: Shard, to: Option<Incarnation>) -> Result<Answer, Refusal> {
+    fn release(&mut self, shard: Shard, to: Option<Incarnation>) -> Result<Answer, Rejection> {
         let holding = self.map.holding(shard).unwrap();
         self.put(&Command::Release { shard, epoch: holding.epoch, by: holding.owner.unwrap(), to })
     }

@@ -1,20 +1,20 @@
 //! Scenario tests of each command.
 
-use super::super::{Answer, Command, Epoch, Incarnation, NodeName, Refusal, Shard, State, surplus};
+use super::super::{Answer, Command, Epoch, Incarnation, NodeName, Rejection, Shard, State, surplus};
 use super::{Log, join};
 use crate::limits;
 
 #[test]
 fn commands_are_rejected_before_the_bootstrap() {
-    assert_eq!(Log::default().put(&join("a", 1)), Err(Refusal::NotFounded));
+    assert_eq!(Log::default().put(&join("a", 1)), Err(Rejection::NotFounded));
 }
 
 #[test]
 fn the_bootstrap_is_idempotent_and_cannot_be_changed() {
     let mut log = Log::bootstrapped(8);
     assert_eq!(log.put(&Command::Found { generation: 7, shards: 8 }), Ok(Answer::Unchanged));
-    assert_eq!(log.put(&Command::Found { generation: 8, shards: 8 }), Err(Refusal::AlreadyFounded));
-    assert_eq!(log.put(&Command::Found { generation: 7, shards: 9 }), Err(Refusal::AlreadyFounded));
+    assert_eq!(log.put(&Command::Found { generation: 8, shards: 8 }), Err(Rejection::AlreadyFounded));
+    assert_eq!(log.put(&Command::Found { generation: 7, shards: 9 }), Err(Rejection::AlreadyFounded));
 }
 
 #[test]
@@ -110,8 +110,11 @@ fn a_fence_report_is_idempotent_and_requires_an_eviction() {
     let mut log = Log::bootstrapped(4);
     let a = log.join("a");
     let fenced = Command::Fenced { incarnation: a };
-    assert_eq!(log.put(&fenced), Err(Refusal::NotDeposed));
-    assert_eq!(log.put(&Command::Fenced { incarnation: Incarnation(99) }), Err(Refusal::UnknownIncarnation));
+    assert_eq!(log.put(&fenced), Err(Rejection::NotDeposed));
+    assert_eq!(
+        log.put(&Command::Fenced { incarnation: Incarnation(99) }),
+        Err(Rejection::UnknownIncarnation)
+    );
     log.depose(a).unwrap();
     assert_eq!(log.map.unfenced().collect::<Vec<_>>(), [a]);
     assert_eq!(log.put(&fenced), Ok(Answer::Done));
@@ -137,10 +140,10 @@ fn a_pruned_incarnation_is_gone() {
 fn the_level_is_raised_once_all_announce_it_and_never_lowered() {
     let mut log = Log::bootstrapped(4);
     log.join("a");
-    assert_eq!(log.put(&Command::SetLevel { level: 4 }), Err(Refusal::LevelNotAnnounced));
+    assert_eq!(log.put(&Command::SetLevel { level: 4 }), Err(Rejection::LevelNotAnnounced));
     assert_eq!(log.put(&Command::SetLevel { level: 3 }), Ok(Answer::Done));
     assert_eq!(log.put(&Command::SetLevel { level: 3 }), Ok(Answer::Unchanged));
-    assert_eq!(log.put(&Command::SetLevel { level: 2 }), Err(Refusal::LevelLowered));
+    assert_eq!(log.put(&Command::SetLevel { level: 2 }), Err(Rejection::LevelLowered));
 }
 
 #[test]
@@ -148,9 +151,9 @@ fn a_node_is_forgotten_once_it_is_gone() {
     let mut log = Log::bootstrapped(4);
     let a = log.join("a");
     let forget = Command::Forget { node: NodeName::from("a") };
-    assert_eq!(log.put(&forget), Err(Refusal::NotGone));
+    assert_eq!(log.put(&forget), Err(Rejection::NotGone));
     log.depose(a).unwrap();
-    assert_eq!(log.put(&forget), Err(Refusal::NotGone));
+    assert_eq!(log.put(&forget), Err(Rejection::NotGone));
     log.put(&Command::Fenced { incarnation: a }).unwrap();
     assert_eq!(log.put(&forget), Ok(Answer::Done));
     assert_eq!(log.put(&forget), Ok(Answer::Unchanged));

@@ -62,7 +62,7 @@ async fn beat(dialer: Dialer, (name, addr): Destination, judge: Arc<DetectorTask
                     wait = first;
                 }
             }
-            Err(error) if error.is_refusal() => wait = last,
+            Err(error) if error.is_rejection() => wait = last,
             Err(_) => {}
         }
         sleep(wait).await;

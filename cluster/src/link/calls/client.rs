@@ -129,7 +129,7 @@ impl Calls {
         match &outcome {
             Err(CallError::NotSent(_)) => count(&counters.calls_not_sent),
             Err(CallError::Unknown(_)) => count(&counters.calls_unknown),
-            Ok(_) | Err(CallError::Refused(_)) => {}
+            Ok(_) | Err(CallError::Rejected(_)) => {}
         }
         outcome
     }

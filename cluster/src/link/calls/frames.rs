@@ -30,7 +30,7 @@ pub(crate) enum Head {
     /// Acceptor: the call's response.
     Reply { id: u64 },
     /// Acceptor: the handler rejected the call.
-    Refused { id: u64, code: u16 },
+    Rejected { id: u64, code: u16 },
     /// Acceptor: the handler was not started, because a concurrency limit is reached.
     Busy { id: u64 },
     /// Acceptor: the handler failed.

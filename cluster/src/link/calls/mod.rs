@@ -53,7 +53,7 @@ pub enum Unknown {
 /// A rejection by the peer's handler.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("rejected with code {code}")]
-pub struct Refused {
+pub struct CallRejection {
     /// An application-defined error code.
     pub code: u16,
     /// Application-defined details.
@@ -71,14 +71,14 @@ pub enum CallError {
     Unknown(#[from] Unknown),
     /// The handler rejected it.
     #[error(transparent)]
-    Refused(#[from] Refused),
+    Rejected(#[from] CallRejection),
 }
 
 /// Serves calls and streams. Each runs in its own task, so concurrent calls are unordered. A call's future is
 /// dropped if the caller cancels it, its deadline passes or the link fails.
 pub trait Handler: Send + Sync + 'static {
     /// Handles one call.
-    fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, Refused>>;
+    fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>>;
 
     /// Produces one stream's items, and returns its closing code.
     fn stream(&self, from: PeerId, method: u16, body: Bytes, push: Push) -> BoxFuture<'_, u16>;

@@ -9,7 +9,7 @@ use tokio::sync::oneshot;
 
 use super::frames::Head;
 use super::streams::Inbox;
-use super::{CallError, NotSent, Refused, Unknown};
+use super::{CallError, CallRejection, NotSent, Unknown};
 use crate::link::limits;
 
 pub(super) type Outcome = Result<Bytes, CallError>;
@@ -68,7 +68,7 @@ impl Pending {
         let mut waiting = self.0.lock();
         match head {
             Head::Reply { id } => waiting.answer(id, Ok(body)),
-            Head::Refused { id, code } => waiting.answer(id, Err(Refused { code, body }.into())),
+            Head::Rejected { id, code } => waiting.answer(id, Err(CallRejection { code, body }.into())),
             Head::Failed { id } => waiting.fail(id, Unknown::Failed.into()),
             Head::Busy { id } => waiting.fail(id, NotSent::PeerBusy.into()),
             Head::Item { id } => return waiting.streams.get(&id).is_none_or(|inbox| inbox.put(body)),

@@ -18,7 +18,7 @@ use super::credit::Credit;
 use super::frames::{Head, MessageEncoder, decode, next};
 use super::outbox::{Outbox, write};
 use super::streams::Push;
-use super::{Handler, Refused};
+use super::{CallRejection, Handler};
 use crate::link::counters::{LinkCounters, count};
 use crate::link::limits;
 use crate::link::tasks::Tasks;
@@ -128,7 +128,7 @@ impl Serving<'_> {
             Head::Cancel { id } => self.cancel(id),
             Head::Credit { id, items, bytes } => self.give(id, items, bytes),
             Head::Reply { .. }
-            | Head::Refused { .. }
+            | Head::Rejected { .. }
             | Head::Busy { .. }
             | Head::Failed { .. }
             | Head::Item { .. }
@@ -210,11 +210,11 @@ fn permit(permits: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
 /// Builds the response frame. A panic or an oversized response becomes `Failed`.
 fn response_frame(
     id: u64,
-    outcome: Result<Result<Bytes, Refused>, Box<dyn std::any::Any + Send>>,
+    outcome: Result<Result<Bytes, CallRejection>, Box<dyn std::any::Any + Send>>,
 ) -> (Head, Bytes) {
     let (head, body) = match outcome {
         Ok(Ok(body)) => (Head::Reply { id }, body),
-        Ok(Err(Refused { code, body })) => (Head::Refused { id, code }, body),
+        Ok(Err(CallRejection { code, body })) => (Head::Rejected { id, code }, body),
         Err(_) => (Head::Failed { id }, Bytes::new()),
     };
     if body.len() > limits::BODY_BYTES { (Head::Failed { id }, Bytes::new()) } else { (head, body) }

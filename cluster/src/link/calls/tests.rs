@@ -25,7 +25,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 struct Never;
 
 impl Handler for Never {
-    fn call(&self, _from: PeerId, _method: u16, _body: Bytes) -> BoxFuture<'_, Result<Bytes, Refused>> {
+    fn call(&self, _from: PeerId, _method: u16, _body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(std::future::pending())
     }
 
@@ -180,7 +180,7 @@ async fn responses_with_unknown_ids_are_ignored() {
     let (calls, counters, mut connection) = raw_acceptor().await;
     for head in [
         Head::Reply { id: 7 },
-        Head::Refused { id: 7, code: 1 },
+        Head::Rejected { id: 7, code: 1 },
         Head::Busy { id: 7 },
         Head::Failed { id: 7 },
         Head::Item { id: 7 },

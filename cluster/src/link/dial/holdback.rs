@@ -7,7 +7,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use crate::link::hello::{HelloError, HelloRefusal};
+use crate::link::hello::{HelloError, HelloRejection};
 use crate::link::limits;
 use crate::link::words::{Addressee, ConnectionKind};
 
@@ -43,7 +43,7 @@ impl HelloBackoff {
 
     /// Records a rejection, and starts or extends the backoff.
     pub(super) fn refused(&self, addr: &str, to: &Addressee, lane: ConnectionKind, why: &HelloError) {
-        let lane = matches!(why, HelloError::Refused(HelloRefusal::Lane)).then_some(lane);
+        let lane = matches!(why, HelloError::Rejected(HelloRejection::Lane)).then_some(lane);
         let mut held = self.0.lock();
         if held.len() >= limits::HELD_BACK {
             let now = Instant::now();
@@ -77,13 +77,15 @@ impl HelloBackoff {
 fn pause(why: &HelloError, times: u32) -> Duration {
     let lasting = match why {
         HelloError::Secret | HelloError::Keyless | HelloError::Impostor => true,
-        HelloError::Refused(refusal) => matches!(refusal, HelloRefusal::Cluster | HelloRefusal::Version),
+        HelloError::Rejected(rejection) => {
+            matches!(rejection, HelloRejection::Cluster | HelloRejection::Version)
+        }
         // A renewed certificate should take effect quickly, because all traffic depends on it.
         HelloError::Tls(_) => false,
         HelloError::Foreign | HelloError::Io(_) | HelloError::Late => false,
     };
     let factor = if lasting { 1_u32.checked_shl(times - 1).unwrap_or(u32::MAX) } else { 1 };
-    limits::REFUSED_FIRST.saturating_mul(factor).min(limits::REFUSED_LAST)
+    limits::REJECTED_BACKOFF_FIRST.saturating_mul(factor).min(limits::REJECTED_BACKOFF_MAX)
 }
 
 #[cfg(test)]
@@ -113,7 +115,7 @@ mod tests {
     #[test]
     fn an_unsupported_connection_kind_delays_only_that_kind() {
         let held = HelloBackoff::default();
-        held.refused("x:1", &to("b"), ConnectionKind::Beats, &HelloRefusal::Lane.into());
+        held.refused("x:1", &to("b"), ConnectionKind::Beats, &HelloRejection::Lane.into());
         assert!(held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some());
         assert_eq!(held.wait("x:1", &to("b"), ConnectionKind::Calls), None);
         held.release("x:1", &to("b"), ConnectionKind::Calls);
@@ -127,8 +129,8 @@ mod tests {
     fn permanent_errors_back_off_exponentially_up_to_the_limit() {
         let waits: Vec<u64> = (1..8).map(|times| pause(&HelloError::Secret, times).as_secs()).collect();
         assert_eq!(waits, [1, 2, 4, 8, 10, 10, 10]);
-        assert_eq!(pause(&HelloError::Secret, u32::MAX), limits::REFUSED_LAST);
-        assert_eq!(pause(&HelloRefusal::Addressee.into(), 9), limits::REFUSED_FIRST);
+        assert_eq!(pause(&HelloError::Secret, u32::MAX), limits::REJECTED_BACKOFF_MAX);
+        assert_eq!(pause(&HelloRejection::Addressee.into(), 9), limits::REJECTED_BACKOFF_FIRST);
     }
 
     #[test]

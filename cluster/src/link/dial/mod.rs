@@ -68,9 +68,9 @@ impl DialError {
 
     /// Whether the handshake was rejected, so that an immediate retry would fail too.
     #[must_use]
-    pub const fn is_refusal(&self) -> bool {
+    pub const fn is_rejection(&self) -> bool {
         match self {
-            Self::Hello(error) => error.is_refusal(),
+            Self::Hello(error) => error.is_rejection(),
             Self::HeldBack { .. } => true,
             Self::PortClosed | Self::Unreachable | Self::Silent(_) | Self::Failed(_) => false,
         }
@@ -170,12 +170,12 @@ impl Dialer {
         let dialed = self.find(addr, to.clone(), lane).await;
         match &dialed {
             Ok(_) => self.held.release(addr, &to, lane),
-            Err(DialError::Hello(why)) if why.is_refusal() => self.held.refused(addr, &to, lane, why),
+            Err(DialError::Hello(why)) if why.is_rejection() => self.held.refused(addr, &to, lane, why),
             Err(_) => {}
         }
         count(match &dialed {
             Ok(_) => &self.counters.dialed,
-            Err(error) if error.is_refusal() => &self.counters.hellos_refused,
+            Err(error) if error.is_rejection() => &self.counters.hellos_refused,
             Err(_) => &self.counters.dials_failed,
         });
         dialed

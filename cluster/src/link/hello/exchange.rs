@@ -42,8 +42,8 @@ pub(crate) async fn ask(
     if !Transcript::of_acceptor(&challenge, &request, &verdict).is_proved_by(key, &proof) {
         return Err(HelloError::Impostor);
     }
-    if let Some(refusal) = verdict.refusal {
-        return Err(HelloError::Refused(refusal));
+    if let Some(rejection) = verdict.rejection {
+        return Err(HelloError::Rejected(rejection));
     }
     if request.version != CLEAR_TEXT_VERSION {
         wire = Box::pin(key.encrypt(wire, &proof, rustls::Side::Client)).await?;
@@ -72,7 +72,7 @@ pub(crate) async fn receive(
     };
     let judged = request.validate(identity, challenge.oldest, serves);
     let me = identity.id();
-    let verdict = Verdict { node: me.name.to_string(), incarnation: me.incarnation, refusal: judged.err() };
+    let verdict = Verdict { node: me.name.to_string(), incarnation: me.incarnation, rejection: judged.err() };
     let proof = Transcript::of_acceptor(&challenge, &request, &verdict).prove(key);
     write(&mut wire, &Answer::Verdict(verdict, proof)).await?;
     judged?;

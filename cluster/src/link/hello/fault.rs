@@ -23,7 +23,7 @@ pub enum TlsFault {
     Missing,
     /// The peer sent a TLS alert; only its own log has the details.
     #[error("the other node rejected this node's certificate ({0}): see its log")]
-    Refused(String),
+    Rejected(String),
     #[error("TLS failed: {0}")]
     Other(String),
 }
@@ -35,7 +35,7 @@ impl TlsFault {
         Some(match error {
             Error::InvalidCertificate(why) => Self::of_certificate(why),
             Error::NoCertificatesPresented => Self::Missing,
-            Error::AlertReceived(alert) => Self::Refused(format!("{alert:?}")),
+            Error::AlertReceived(alert) => Self::Rejected(format!("{alert:?}")),
             // The peer sent something other than TLS.
             Error::InvalidMessage(_) => Self::Plain,
             other => Self::Other(other.to_string()),

@@ -44,7 +44,7 @@ pub(crate) type Proof = [u8; 32];
 
 /// Why the acceptor rejected an authenticated dialer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum HelloRefusal {
+pub enum HelloRejection {
     #[error("the two releases have no version of the peer protocol in common")]
     Version,
     /// The dialer belongs to another cluster.
@@ -89,16 +89,16 @@ pub enum HelloError {
     Impostor,
     /// Authentication succeeded, but the acceptor rejected the connection.
     #[error(transparent)]
-    Refused(#[from] HelloRefusal),
+    Rejected(#[from] HelloRejection),
 }
 
 impl HelloError {
     /// Whether this is a rejection, so that an immediate retry would fail too.
     #[must_use]
-    pub const fn is_refusal(&self) -> bool {
+    pub const fn is_rejection(&self) -> bool {
         matches!(
             self,
-            Self::Foreign | Self::Tls(_) | Self::Secret | Self::Keyless | Self::Impostor | Self::Refused(_)
+            Self::Foreign | Self::Tls(_) | Self::Secret | Self::Keyless | Self::Impostor | Self::Rejected(_)
         )
     }
 }
@@ -162,18 +162,20 @@ impl ConnectRequest {
         identity: &Identity,
         oldest: u8,
         serves: impl Fn(ConnectionKind) -> bool,
-    ) -> Result<(), HelloRefusal> {
+    ) -> Result<(), HelloRejection> {
         let to_me = match &self.to {
             Addressee::Any => true,
             Addressee::Node(name) => **name == *identity.name,
         };
         match () {
-            () if !(oldest..=VERSION).contains(&self.version) => Err(HelloRefusal::Version),
-            () if self.cluster != identity.cluster => Err(HelloRefusal::Cluster),
-            () if !to_me => Err(HelloRefusal::Addressee),
-            () if *self.from == *identity.name => Err(HelloRefusal::Itself),
-            () if self.from.is_empty() || self.from.len() > limits::NAME_BYTES => Err(HelloRefusal::Nameless),
-            () if !serves(self.lane) => Err(HelloRefusal::Lane),
+            () if !(oldest..=VERSION).contains(&self.version) => Err(HelloRejection::Version),
+            () if self.cluster != identity.cluster => Err(HelloRejection::Cluster),
+            () if !to_me => Err(HelloRejection::Addressee),
+            () if *self.from == *identity.name => Err(HelloRejection::Itself),
+            () if self.from.is_empty() || self.from.len() > limits::NAME_BYTES => {
+                Err(HelloRejection::Nameless)
+            }
+            () if !serves(self.lane) => Err(HelloRejection::Lane),
             () => Ok(()),
         }
     }
@@ -191,7 +193,7 @@ pub(crate) struct Introduction {
 pub(crate) struct Verdict {
     node: String,
     incarnation: u64,
-    refusal: Option<HelloRefusal>,
+    rejection: Option<HelloRejection>,
 }
 
 /// The third message, from the acceptor.

@@ -51,7 +51,7 @@ fn a_proof_depends_on_the_role_and_the_secret() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
     let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
-    let verdict = Verdict { node: "b".to_owned(), incarnation: 7, refusal: None };
+    let verdict = Verdict { node: "b".to_owned(), incarnation: 7, rejection: None };
     let dialer = Transcript::of_dialer(&challenge, &request);
     let acceptor = Transcript::of_acceptor(&challenge, &request, &verdict);
     assert!(!acceptor.is_proved_by(key, &dialer.prove(key)));
@@ -64,14 +64,15 @@ fn a_verdict_cannot_be_changed() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
     let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
-    let verdict = |node: &str, incarnation, refusal| Verdict { node: node.to_owned(), incarnation, refusal };
-    let rejection = verdict("b", 7, Some(HelloRefusal::Lane));
+    let verdict =
+        |node: &str, incarnation, reason| Verdict { node: node.to_owned(), incarnation, rejection: reason };
+    let rejection = verdict("b", 7, Some(HelloRejection::Lane));
     let proof = Transcript::of_acceptor(&challenge, &request, &rejection).prove(key);
     for other in [
         verdict("b", 7, None),
-        verdict("b", 8, Some(HelloRefusal::Lane)),
-        verdict("c", 7, Some(HelloRefusal::Lane)),
-        verdict("b", 7, Some(HelloRefusal::Cluster)),
+        verdict("b", 8, Some(HelloRejection::Lane)),
+        verdict("c", 7, Some(HelloRejection::Lane)),
+        verdict("b", 7, Some(HelloRejection::Cluster)),
     ] {
         assert!(!Transcript::of_acceptor(&challenge, &request, &other).is_proved_by(key, &proof));
     }
@@ -94,12 +95,12 @@ fn each_mismatch_has_its_own_rejection() {
     };
     assert_eq!(with(&|_| {}), Ok(()));
     assert_eq!(with(&|s| s.to = Addressee::Any), Ok(()));
-    assert_eq!(with(&|s| s.version = VERSION + 1), Err(HelloRefusal::Version));
-    assert_eq!(with(&|s| s.cluster = "green".to_owned()), Err(HelloRefusal::Cluster));
-    assert_eq!(with(&|s| s.to = Addressee::Node("c".to_owned())), Err(HelloRefusal::Addressee));
-    assert_eq!(with(&|s| s.from = "b".to_owned()), Err(HelloRefusal::Itself));
-    assert_eq!(with(&|s| s.from = String::new()), Err(HelloRefusal::Nameless));
-    assert_eq!(with(&|s| s.lane = ConnectionKind::Beats), Err(HelloRefusal::Lane));
+    assert_eq!(with(&|s| s.version = VERSION + 1), Err(HelloRejection::Version));
+    assert_eq!(with(&|s| s.cluster = "green".to_owned()), Err(HelloRejection::Cluster));
+    assert_eq!(with(&|s| s.to = Addressee::Node("c".to_owned())), Err(HelloRejection::Addressee));
+    assert_eq!(with(&|s| s.from = "b".to_owned()), Err(HelloRejection::Itself));
+    assert_eq!(with(&|s| s.from = String::new()), Err(HelloRejection::Nameless));
+    assert_eq!(with(&|s| s.lane = ConnectionKind::Beats), Err(HelloRejection::Lane));
 }
 
 #[test]

@@ -43,7 +43,7 @@ impl LinkState {
             DialError::Unreachable => Self::Unreachable,
             DialError::Silent(_) => Self::Silent,
             DialError::HeldBack { .. } => Self::TurnedAway,
-            DialError::Hello(error) if error.is_refusal() => Self::TurnedAway,
+            DialError::Hello(error) if error.is_rejection() => Self::TurnedAway,
             DialError::Hello(HelloError::Late) => Self::Silent,
             DialError::Failed(_) | DialError::Hello(_) => Self::Resetting,
         }

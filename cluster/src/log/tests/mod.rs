@@ -36,7 +36,7 @@ fn copy(from: &Path) -> tempfile::TempDir {
     to
 }
 
-fn refusal(dir: &Path) -> OpenError {
+fn rejection(dir: &Path) -> OpenError {
     match recover::open(dir, SIZE) {
         Err(error) => error,
         Ok(_) => panic!("opening the log should have failed"),

@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::limits;
-use crate::ownership::{Answer, Command, NodeName, Refusal};
+use crate::ownership::{Answer, Command, NodeName, Rejection};
 use crate::raft::types::{LogId, SnapshotMeta, Types, Vote};
 use crate::transport::{Broken, Peer};
 
@@ -106,7 +106,7 @@ pub enum LeaderReply {
     Proposed {
         /// Its log index.
         index: u64,
-        reply: Result<Answer, Refusal>,
+        reply: Result<Answer, Rejection>,
     },
     /// The node is now a member.
     Admitted {

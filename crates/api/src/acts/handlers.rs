@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, PartyId, Seq, SessionId};
 use holdfast_conversation::session::event::Correction;
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::decisions::Decision;
 use holdfast_outbound::json::acts::{self, ActBody, Write};
 use holdfast_outbound::json::bodies;
@@ -117,7 +117,7 @@ async fn typing(shared: &ApiState, who: Principal, session: SessionId, body: bod
     let request = ActRequest { by: who.by.clone(), id: MessageId("typing".into()), after: None, act };
     match shared.sessions().ask(who, session, request).await {
         // An indicator over the rate limit is dropped silently.
-        Ok(_) | Err(RequestError::Refused(Refusal::TooFast { .. })) => {
+        Ok(_) | Err(RequestError::Rejected(Rejection::TooFast { .. })) => {
             Ok(StatusCode::NO_CONTENT.into_response())
         }
         Err(error) => Err(error.into()),

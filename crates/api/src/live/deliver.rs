@@ -5,11 +5,12 @@ use std::time::Duration;
 use futures_util::FutureExt as _;
 use holdfast_base::types::{MessageId, ReservationId, Seq, SessionId};
 use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::frames::{
-    CustomerServerFrame, EndedOffer, EndedSession, OriginalText, Rejection, StaffServerFrame, TypingIndicator,
+    CustomerServerFrame, EndedOffer, EndedSession, OriginalText, RejectionJson, StaffServerFrame,
+    TypingIndicator,
 };
 use holdfast_outbound::json::responses::{Shown, Written};
 use holdfast_outbound::json::time::Moment;
@@ -72,7 +73,7 @@ impl Connection {
         let Some(at) = self.asked.iter().position(|asked| asked.tag == tag) else {
             return;
         };
-        if let Err(RequestError::Refused(Refusal::NeedsCapacity(demand))) = &result
+        if let Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) = &result
             && let Some(request) = self.asked[at].pending.take()
         {
             let asked = (tag, self.asked[at].session, *request);
@@ -103,15 +104,15 @@ impl Connection {
             Err(error) => {
                 let problem = Problem::from(error);
                 asked.sent.answered(problem.code.spec().status);
-                self.refuse(Some(&asked.id), Some(asked.session), &problem);
+                self.reject(Some(&asked.id), Some(asked.session), &problem);
             }
         }
     }
 
     /// Sends the client a rejection.
-    pub(super) fn refuse(&mut self, id: Option<&MessageId>, session: Option<SessionId>, problem: &Problem) {
+    pub(super) fn reject(&mut self, id: Option<&MessageId>, session: Option<SessionId>, problem: &Problem) {
         let session = session.and_then(|session| self.named(session)).map(Shown);
-        let refused = Rejection { id: id.map(|id| id.0.as_str()), session, problem: problem.into() };
+        let refused = RejectionJson { id: id.map(|id| id.0.as_str()), session, problem: problem.into() };
         self.out.push(CustomerServerFrame::Refused { refused });
     }
 
@@ -196,7 +197,7 @@ impl Connection {
                 let ack = Written::new(&id, None, &receipt);
                 self.out.push(CustomerServerFrame::Ack { ack });
             }
-            Done::AgentAsked(id, Err(error)) => self.refuse(Some(&id), None, &error.into()),
+            Done::AgentAsked(id, Err(error)) => self.reject(Some(&id), None, &error.into()),
         }
         self.release()
     }
@@ -216,16 +217,18 @@ impl Connection {
             Err(RequestError::Behind) => {
                 jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
             }
-            Err(RequestError::Refused(Refusal::Stopped | Refusal::Closed) | RequestError::Quarantined) => {
+            Err(
+                RequestError::Rejected(Rejection::Stopped | Rejection::Closed) | RequestError::Quarantined,
+            ) => {
                 watch.ending = true;
                 jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
             }
             // The client has more events than the node that responded. That node may be a former owner that
             // has not yet noticed its eviction, so retry.
-            Err(RequestError::Refused(Refusal::Stale { .. })) if watch.tries < MAX_ATTACH_FAILURES => {
+            Err(RequestError::Rejected(Rejection::Stale { .. })) if watch.tries < MAX_ATTACH_FAILURES => {
                 return self.retry_attach(session);
             }
-            Err(RequestError::Refused(refusal)) => return self.unreadable(session, &refusal.into()),
+            Err(RequestError::Rejected(rejection)) => return self.unreadable(session, &rejection.into()),
             Err(_) => return self.retry_attach(session),
         }
         Ok(())
@@ -234,7 +237,7 @@ impl Connection {
     fn page(&mut self, session: SessionId, result: Result<EventPage, RequestError>) -> Result<(), End> {
         let page = match result {
             Ok(page) => page,
-            Err(RequestError::Refused(refusal)) => return self.unreadable(session, &refusal.into()),
+            Err(RequestError::Rejected(rejection)) => return self.unreadable(session, &rejection.into()),
             Err(_) => return self.retry_attach(session),
         };
         for event in &page.events {
@@ -273,7 +276,7 @@ impl Connection {
 
     fn unreadable(&mut self, session: SessionId, problem: &Problem) -> Result<(), End> {
         self.watches.end(session);
-        self.refuse(None, Some(session), problem);
+        self.reject(None, Some(session), problem);
         match self.peer.only {
             None => Ok(()),
             // The client must read the session again from the start.
@@ -288,8 +291,8 @@ impl Connection {
                 let follows = self.peer.agent.as_mut().map(|at| at.side.arrived(summary)).unwrap_or_default();
                 self.follow(follows)
             }
-            Err(error @ RequestError::AgentRefused(_)) => {
-                self.refuse(None, None, &error.into());
+            Err(error @ RequestError::AgentRejected(_)) => {
+                self.reject(None, None, &error.into());
                 Err(End::Token)
             }
             Err(_) => Err(End::Resume),

@@ -64,7 +64,7 @@ enum Joined {
     /// The follower was already watching the conversation.
     Themselves,
     /// The owner rejected the join.
-    Refused,
+    Rejected,
 }
 
 impl Follows {
@@ -214,7 +214,7 @@ impl Connection {
             // The conversation is no longer followed.
             return self.leave_for(session);
         }
-        self.mark(agent, session, if is_in { Joined::Silently } else { Joined::Refused });
+        self.mark(agent, session, if is_in { Joined::Silently } else { Joined::Rejected });
         if is_in {
             self.send_followed(agent, session, false);
             self.watch(session, Seq(0));
@@ -223,7 +223,7 @@ impl Connection {
 
     fn part(&mut self, agent: &AgentId, session: SessionId, joined: Joined) {
         match joined {
-            Joined::Asked | Joined::Refused => {}
+            Joined::Asked | Joined::Rejected => {}
             Joined::Themselves => self.send_followed(agent, session, true),
             Joined::Silently => {
                 self.leave_for(session);

@@ -54,7 +54,7 @@ impl Connection {
             Ok(parsed) => parsed,
             Err(problem) => {
                 self.malformed += 1;
-                self.refuse(None, None, &problem);
+                self.reject(None, None, &problem);
                 return if self.malformed > MALFORMED_FRAMES { Err(End::Protocol) } else { Ok(()) };
             }
         };
@@ -67,7 +67,7 @@ impl Connection {
         let id = match self.id(&frame) {
             Ok(id) => id,
             Err(problem) => {
-                self.refuse(None, None, &problem);
+                self.reject(None, None, &problem);
                 return Ok(());
             }
         };
@@ -84,7 +84,7 @@ impl Connection {
         let result = session.and_then(|session| self.dispatch(&mut frame, body_act, &id, session));
         if let Err(problem) = result {
             let session = self.session(&frame).ok().flatten();
-            self.refuse(Some(&id), session, &problem);
+            self.reject(Some(&id), session, &problem);
         }
         Ok(())
     }

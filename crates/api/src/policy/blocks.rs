@@ -4,7 +4,7 @@ use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_conversation::contact::Change;
 use holdfast_conversation::session::event::{Actor, ChannelOrigin, EventKind};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_outbound::decisions::Decision;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
@@ -102,11 +102,11 @@ async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
         caller.shared.router.ask(who, session, request)
     };
     let mut result = ask(caller.who.clone()).await;
-    if matches!(result, Err(RequestError::Refused(Refusal::NotInSession | Refusal::NotAllowed))) {
+    if matches!(result, Err(RequestError::Rejected(Rejection::NotInSession | Rejection::NotAllowed))) {
         result = ask(system()).await;
     }
     match result {
-        Ok(_) | Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => {}
+        Ok(_) | Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {}
         Err(error) => return Err(error.into()),
     }
     if let Some(log) = caller.shared.decisions.get() {

@@ -13,7 +13,7 @@ use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::contact::{self, Contact, ContactRequest};
 use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted};
-use holdfast_conversation::session::{Head, RecordState, Refusal};
+use holdfast_conversation::session::{Head, RecordState, Rejection};
 use holdfast_outbound::decisions::Redaction;
 use holdfast_outbound::json::errors::conversions::unavailable;
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -77,7 +77,7 @@ pub async fn admit_reader(
         }
         Reach::Own | Reach::Unit | Reach::All => true,
     };
-    if is_admitted { Ok(()) } else { Err(Refusal::NoSession.into()) }
+    if is_admitted { Ok(()) } else { Err(Rejection::NoSession.into()) }
 }
 
 async fn has_acted(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {

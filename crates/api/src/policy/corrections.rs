@@ -11,7 +11,7 @@ use holdfast_conversation::session::event::{
     Correction, LinkKind, Linked, Merge, TAGS_MAX, TagChange, Target,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Receipt, RequestError, Summary};
 use holdfast_shard_api::history::fingerprints::Fingerprints;
@@ -154,7 +154,9 @@ impl Caller {
         let who = self.acting(Permission::Write)?;
         let request = ActRequest { by: who.by.clone(), id, after, act: Act::Correct(correction) };
         match self.shared.sessions().ask(who, session, request).await {
-            Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => Err(Code::AlreadyClosed.into()),
+            Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {
+                Err(Code::AlreadyClosed.into())
+            }
             result => Ok(result?),
         }
     }

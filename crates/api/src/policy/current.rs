@@ -62,7 +62,7 @@ impl ApiState {
             }
             let who = Principal::of(Actor::Party(CREATOR));
             let summary = match self.sessions().summary(who.clone(), head.id).await {
-                Err(RequestError::Refused(_)) => continue,
+                Err(RequestError::Rejected(_)) => continue,
                 other => other?,
             };
             let continues = if summary.head.ended.is_none() {

@@ -1,7 +1,7 @@
 //! The HTML of an email, under the rule of its transcript.
 
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_mail::html::inflate;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::RequestError;
@@ -19,7 +19,7 @@ impl Caller {
         let who = self.record(session, through, Read::Transcript).await?.reader().who;
         let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
         let page = match self.shared.sessions().page(who, session, before, 1).await {
-            Err(RequestError::Refused(Refusal::Stale { .. })) => return Err(Code::NoMessage.into()),
+            Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoMessage.into()),
             page => page?,
         };
         let event = page.events.first().filter(|event| event.seq == seq);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::limits::{FLUSH_EVERY, PAGE_EVENTS};
 use holdfast_base::types::{PartyId, Seq, SessionId};
 use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
@@ -105,9 +105,9 @@ impl Follower {
             }
             Err(RequestError::Behind) => false,
             // No more events will follow, but the stored events are still readable.
-            Err(RequestError::Refused(Refusal::Stopped | Refusal::Closed) | RequestError::Quarantined) => {
-                true
-            }
+            Err(
+                RequestError::Rejected(Rejection::Stopped | Rejection::Closed) | RequestError::Quarantined,
+            ) => true,
             Err(error) => return Err(error),
         };
         let page = client_page(&self.shared, self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
 use holdfast_conversation::session::event::{Actor, EventKind, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Refusal, Session, WaitHistory};
+use holdfast_conversation::session::{Rejection, Session, WaitHistory};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
 use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
@@ -123,7 +123,7 @@ impl Caller {
     pub(super) async fn dismiss_blocked(&self, session: SessionId) -> Result<(), Problem> {
         match self.resolve(session, None).await {
             // An unknown outcome still needs a person.
-            Ok(()) | Err(RequestError::Refused(Refusal::ActionUnresolved)) => Ok(()),
+            Ok(()) | Err(RequestError::Rejected(Rejection::ActionUnresolved)) => Ok(()),
             Err(error) => Err(error.into()),
         }
     }
@@ -171,8 +171,8 @@ impl ListedConversation<'_> {
         for _ in 0..LATER_MAX {
             match router.summary(reader(self.caller), end.next).await {
                 Ok(summary) => end.last = summary,
-                Err(RequestError::Refused(Refusal::Erased)) => {}
-                Err(RequestError::Refused(Refusal::NoSession)) => return Ok(end),
+                Err(RequestError::Rejected(Rejection::Erased)) => {}
+                Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(end),
                 Err(error) => return Err(error.into()),
             }
             end.next = self.next_in_thread(end.next).await?;
@@ -184,7 +184,7 @@ impl ListedConversation<'_> {
     pub async fn merge_target(&self, end: &ThreadEnd) -> Result<Option<SessionId>, Problem> {
         let Some(target) = end.last.head.merged_into() else { return Ok(None) };
         match self.caller.router.summary(reader(self.caller), target).await {
-            Err(RequestError::Refused(Refusal::Erased | Refusal::NoSession)) => Ok(None),
+            Err(RequestError::Rejected(Rejection::Erased | Rejection::NoSession)) => Ok(None),
             found => Ok(found.map(|_| Some(target))?),
         }
     }

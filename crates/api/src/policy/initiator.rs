@@ -168,7 +168,7 @@ async fn read(
     let system = Principal::of(Actor::System);
     match shared.router.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
-        Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
+        Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(None),
         Err(error) => Err(error.into()),
     }
 }

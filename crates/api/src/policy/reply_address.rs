@@ -9,7 +9,7 @@ use holdfast_conversation::contact::provenance::{Source, Value};
 use holdfast_conversation::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
 use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{RecordState, Refusal, Session, WRONG_ADDRESS};
+use holdfast_conversation::session::{RecordState, Rejection, Session, WRONG_ADDRESS};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};
@@ -231,10 +231,10 @@ impl Caller {
             let request = ActRequest { by: who.by.clone(), id: id.clone(), after: None, act };
             match self.router.ask(who, session, request).await {
                 Ok(_) => return Ok(()),
-                Err(RequestError::Refused(Refusal::Stopped)) => {}
+                Err(RequestError::Rejected(Rejection::Stopped)) => {}
                 // Do not fail the request: the contact change is already stored, and a retry would be
                 // rejected too.
-                Err(RequestError::Refused(error)) => {
+                Err(RequestError::Rejected(error)) => {
                     tracing::warn!(%session, ?error, "cannot change the address for replies");
                     return Ok(());
                 }

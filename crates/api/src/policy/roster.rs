@@ -7,7 +7,7 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_config::center::{Center, Person};
-use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::account_security::{self, AccountSecurity};
@@ -84,7 +84,8 @@ impl Roster {
         device: &str,
     ) -> Result<Receipt, RequestError> {
         let center = self.center();
-        let known = center.agents.get(agent).ok_or(RequestError::AgentRefused(AgentRefusal::NotSignedIn))?;
+        let known =
+            center.agents.get(agent).ok_or(RequestError::AgentRejected(AgentRejection::NotSignedIn))?;
         let act = AgentAct::SignIn {
             device: device.to_owned(),
             capacity: known.capacity,
@@ -124,7 +125,7 @@ impl Roster {
             Ok(())
         };
         match sign_out.await {
-            Err(RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::Ended)) => Ok(()),
+            Err(RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::Ended)) => Ok(()),
             result => result,
         }
     }

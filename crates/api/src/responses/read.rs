@@ -226,7 +226,7 @@ fn contents(table: toml::Table) -> Result<BTreeMap<String, Content>, String> {
             .map_err(|e: toml::de::Error| format!("`content{}`: {}", dotted(&language), e.message()))?;
         let content = json.content().map_err(|problem| problem.detail.to_string())?;
         let rich = Rich::Content(content);
-        rich.check().map_err(|refusal| refusal.to_string())?;
+        rich.check().map_err(|rejection| rejection.to_string())?;
         let Rich::Content(content) = rich else { return Err(String::new()) };
         Ok((language.to_ascii_lowercase(), content))
     };

@@ -40,6 +40,6 @@ pub const SWEEP_EVERY: u64 = 3_600_000;
 /// The number of past days that a sweep covers, in case the cluster was down for that long.
 pub const SWEEP_DAYS: u64 = 60;
 /// Milliseconds for which the body of a rejected upload is still read, so that the client receives the error.
-pub const REFUSED_LISTENS: u64 = 5_000;
+pub const REJECTED_UPLOAD_DRAIN: u64 = 5_000;
 /// Attempts to add a completely uploaded file to its conversation.
 pub const NOTICE_TRIES: u32 = 4;

@@ -181,7 +181,7 @@ pub const PROPOSAL_MAX: u64 = 5_000;
 pub const AVOID_PAUSE: u64 = 2_000;
 /// Milliseconds for which an agent who rejected a proposal gets no further proposal. The pause ends early if
 /// the agent's availability is announced again.
-pub const REFUSED_PAUSE: u64 = 1_000;
+pub const REJECTED_PROPOSAL_PAUSE: u64 = 1_000;
 /// Maximum number of routing requests that the matchmaker tracks.
 pub const SEEKS_MAX: usize = 100_000;
 /// Maximum number of agents that a session's routing request may ask the matchmaker to avoid.

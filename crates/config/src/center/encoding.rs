@@ -5,8 +5,8 @@ use holdfast_base::codec::{DecodeError, Decoded, Keys, Peer, Row, nested};
 
 use super::messaging::PublicPush;
 use super::{
-    Appearance, FIELD_KINDS, FieldKind, FileRefusal, FormField, Gms, Hours, Label, Repeats, Side, StaffRole,
-    Upstream,
+    Appearance, FIELD_KINDS, FieldKind, FileRejection, FormField, Gms, Hours, Label, Repeats, Side,
+    StaffRole, Upstream,
 };
 
 type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
@@ -141,8 +141,8 @@ impl Row<Peer> for StaffRole {
     }
 }
 
-/// Flattened into a `Refusal`: the reason as field 7, and the limit as field 3.
-impl Row<Peer> for FileRefusal {
+/// Flattened into a `Rejection`: the reason as field 7, and the limit as field 3.
+impl Row<Peer> for FileRejection {
     const KEYS: Keys = Keys::of(&[3, 7]);
 
     fn write(&self, row: &mut Writer<'_>) {

@@ -60,7 +60,7 @@ pub use sections::rule::{Assignment, RULES_PER_SERVICE_MAX, Rule, Rules, SenderK
 pub use sections::service::appearance::{Appearance, Side};
 pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX};
 pub use sections::service::features::{FeatureKeys, Features};
-pub use sections::service::files::{FileRefusal, FileRules, Files, FilesSent, Scan};
+pub use sections::service::files::{FileRejection, FileRules, Files, FilesSent, Scan};
 pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
 pub use sections::service::texts::{ServiceText, Texts};
 pub use sections::service::timers::{OnUnanswered, Timers};

@@ -8,7 +8,7 @@ use holdfast_config::center::Center;
 use super::day::{AgentDay, CarriedOver, Past};
 use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseReason, Stage};
 use super::presence::DevicePresence;
-use super::refusal::AgentRefusal;
+use super::rejection::AgentRejection;
 use super::reserve::Source;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
@@ -41,7 +41,7 @@ pub enum AgentReceipt {
     Answer(FromAgent),
 }
 
-pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
+pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRejection>;
 
 impl AgentDay {
     /// The first event of a day. It carries over the previous day's remaining reservations and external work
@@ -91,7 +91,7 @@ impl AgentDay {
         input: &AgentInput,
         center: &Center,
         now: Time,
-    ) -> Result<AgentDecision, AgentRefusal> {
+    ) -> Result<AgentDecision, AgentRejection> {
         let now = now.max(self.last_at());
         let id = match input {
             AgentInput::Request { id, .. } => Some(id.clone()),
@@ -117,7 +117,7 @@ impl AgentDay {
         now: Time,
     ) -> Decided {
         if self.all.ended.is_some() && *input != AgentInput::Clock {
-            return Err(AgentRefusal::Ended);
+            return Err(AgentRejection::Ended);
         }
         match input {
             AgentInput::Errand { reservation, errand, missed } => {
@@ -134,7 +134,7 @@ impl AgentDay {
             AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::Reply { .. }
                 if self.all.seq == Seq(0) =>
             {
-                Err(AgentRefusal::NotOpen)
+                Err(AgentRejection::NotOpen)
             }
             AgentInput::Request { act, .. } => self.ask(presence, act, now),
             AgentInput::Reserve { reservation, session, queue, deadline, terms } => {
@@ -185,30 +185,30 @@ impl AgentDay {
         ready: bool,
         reason: Option<&str>,
         by: Option<String>,
-    ) -> Result<Option<AgentEventKind>, AgentRefusal> {
+    ) -> Result<Option<AgentEventKind>, AgentRejection> {
         if let Some(reason) = reason {
             check_name("reason", reason)?;
         }
         if self.all.devices.is_empty() {
-            return Err(AgentRefusal::NotSignedIn);
+            return Err(AgentRejection::NotSignedIn);
         }
         let changed = || AgentEventKind::State { ready, reason: reason.map(str::to_owned), by };
         Ok((self.state() != (ready, reason)).then(changed))
     }
 
-    fn check_sign_in(&self, device: &str, capacity: u32, queues: &[String]) -> Result<(), AgentRefusal> {
+    fn check_sign_in(&self, device: &str, capacity: u32, queues: &[String]) -> Result<(), AgentRejection> {
         if capacity > limits::AGENT_CAPACITY_MAX {
-            return Err(AgentRefusal::Malformed {
+            return Err(AgentRejection::Malformed {
                 field: "capacity",
                 wants: "must have a capacity from 0 to 1000",
             });
         }
         if queues.len() > limits::AGENT_QUEUES_MAX {
-            return Err(AgentRefusal::Malformed { field: "queues", wants: "has more than 256 queues" });
+            return Err(AgentRejection::Malformed { field: "queues", wants: "has more than 256 queues" });
         }
         let limit = limits::AGENT_DEVICES_MAX;
         if self.all.devices.len() >= limit && !self.all.devices.contains_key(device) {
-            return Err(AgentRefusal::TooManyDevices { limit });
+            return Err(AgentRejection::TooManyDevices { limit });
         }
         Ok(())
     }
@@ -331,10 +331,10 @@ impl AgentDay {
     }
 }
 
-pub(super) fn check_name(field: &'static str, text: &str) -> Result<(), AgentRefusal> {
+pub(super) fn check_name(field: &'static str, text: &str) -> Result<(), AgentRejection> {
     let length = text.chars().count();
     if length == 0 || length > limits::AGENT_NAME_MAX || text.chars().any(char::is_control) {
-        return Err(AgentRefusal::Malformed { field, wants: "must be one line of 1 to 64 characters" });
+        return Err(AgentRejection::Malformed { field, wants: "must be one line of 1 to 64 characters" });
     }
     Ok(())
 }

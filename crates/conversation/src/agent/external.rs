@@ -9,7 +9,7 @@ use super::day::AgentDay;
 use super::decide::check_name;
 use super::event::{AgentEventKind, ExternalWork, Stage};
 use super::load::Load;
-use super::refusal::AgentRefusal;
+use super::rejection::AgentRejection;
 
 /// The most entries of external work per agent.
 pub const EXTERNAL_WORK_MAX: usize = 16;
@@ -24,19 +24,19 @@ impl AgentDay {
         weight: Option<u32>,
         ttl: u64,
         now: Time,
-    ) -> Result<AgentEventKind, AgentRefusal> {
+    ) -> Result<AgentEventKind, AgentRejection> {
         check_name("work", work)?;
         if weight.is_some_and(|weight| !(1..=limits::AGENT_CAPACITY_MAX).contains(&weight)) {
-            return Err(AgentRefusal::Malformed { field: "weight", wants: "must be from 1 to 1000" });
+            return Err(AgentRejection::Malformed { field: "weight", wants: "must be from 1 to 1000" });
         }
         if !(1..=EXTERNAL_TTL_MAX).contains(&ttl) {
-            return Err(AgentRefusal::Malformed { field: "ttl_s", wants: "must be from 1 to 3600" });
+            return Err(AgentRejection::Malformed { field: "ttl_s", wants: "must be from 1 to 3600" });
         }
         if self.all.devices.is_empty() {
-            return Err(AgentRefusal::NotSignedIn);
+            return Err(AgentRejection::NotSignedIn);
         }
         if self.all.work.len() >= EXTERNAL_WORK_MAX && !self.all.work.contains_key(work) {
-            return Err(AgentRefusal::TooMuchWork { limit: EXTERNAL_WORK_MAX });
+            return Err(AgentRejection::TooMuchWork { limit: EXTERNAL_WORK_MAX });
         }
         let details =
             ExternalWork { weight: weight.unwrap_or(self.all.capacity.max(1)), until: now.plus(ttl) };

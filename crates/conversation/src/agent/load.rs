@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{Purpose, SessionId};
 
 use super::event::{ExternalWork, Held};
-use super::refusal::AgentRefusal;
+use super::rejection::AgentRejection;
 
 /// The most consults of weight 0 that an agent may have at once.
 pub const FREE_CONSULTS_MAX: u32 = 4;
@@ -79,24 +79,24 @@ impl Load {
     /// also fits an agent who is above their capacity.
     ///
     /// # Errors
-    /// [`AgentRefusal::AtCapacity`] if it does not fit.
+    /// [`AgentRejection::AtCapacity`] if it does not fit.
     pub fn admit(
         &self,
         capacity: u32,
         session: SessionId,
         weight: u32,
         purpose: Purpose,
-    ) -> Result<(), AgentRefusal> {
+    ) -> Result<(), AgentRejection> {
         let total = self.total_with(session, weight, purpose);
         let fits = match purpose {
             _ if weight == 0 => self.free_consults() > 0,
             Purpose::Offer => total <= capacity,
             Purpose::Consult(_) | Purpose::Pull => total <= capacity.max(self.total),
         };
-        if fits { Ok(()) } else { Err(AgentRefusal::AtCapacity) }
+        if fits { Ok(()) } else { Err(AgentRejection::AtCapacity) }
     }
 
-    pub(super) fn admit_held(&self, capacity: u32, held: &Held) -> Result<(), AgentRefusal> {
+    pub(super) fn admit_held(&self, capacity: u32, held: &Held) -> Result<(), AgentRejection> {
         self.admit(capacity, held.session, held.terms.weight, held.terms.purpose)
     }
 }

@@ -49,7 +49,7 @@ pub mod event;
 mod external;
 mod load;
 mod presence;
-mod refusal;
+mod rejection;
 mod release;
 mod reserve;
 
@@ -62,6 +62,6 @@ pub use effects::{AgentEffect, PendingAgentEffect};
 pub use external::{EXTERNAL_TTL_MAX, EXTERNAL_WORK_MAX};
 pub use load::{FREE_CONSULTS_MAX, Load};
 pub use presence::DevicePresence;
-pub use refusal::AgentRefusal;
+pub use rejection::AgentRejection;
 pub use release::NO_ANSWER;
 pub use reserve::PULL_TIMEOUT;

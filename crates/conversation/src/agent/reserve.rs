@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, SessionI
 use super::day::AgentDay;
 use super::decide::{AgentReceipt, Decided};
 use super::event::{AgentEventKind, Held, Pull, Stage};
-use super::refusal::AgentRefusal;
+use super::rejection::AgentRejection;
 use crate::session::input::FromAgent;
 
 /// How long a pull's reservation waits for the session to assign the conversation, in milliseconds.
@@ -35,10 +35,14 @@ impl AgentDay {
     pub(super) fn reserve(&self, (id, new): (ReservationId, Held), source: Source, now: Time) -> Decided {
         if let Some(known) = self.all.held.get(&id) {
             let same = known.held.session == new.session;
-            return if same { Ok((Vec::new(), AgentReceipt::Reserved)) } else { Err(AgentRefusal::Conflict) };
+            return if same {
+                Ok((Vec::new(), AgentReceipt::Reserved))
+            } else {
+                Err(AgentRejection::Conflict)
+            };
         }
         if self.past(id).is_some() {
-            return Err(AgentRefusal::Over);
+            return Err(AgentRejection::Over);
         }
         self.check_reservation(&new, source, now)?;
         let Held { session, queue, deadline, terms, .. } = new;
@@ -46,26 +50,26 @@ impl AgentDay {
         Ok((vec![reserved], AgentReceipt::Reserved))
     }
 
-    fn check_reservation(&self, new: &Held, source: Source, now: Time) -> Result<(), AgentRefusal> {
+    fn check_reservation(&self, new: &Held, source: Source, now: Time) -> Result<(), AgentRejection> {
         if new.deadline <= now || new.deadline.since(now) > limits::OFFER_TIMEOUT_MAX {
-            return Err(AgentRefusal::BadDeadline);
+            return Err(AgentRejection::BadDeadline);
         }
         if self.all.devices.is_empty() {
-            return Err(AgentRefusal::NotSignedIn);
+            return Err(AgentRejection::NotSignedIn);
         }
         let extra = match source {
             Source::Named { extra } => extra,
             Source::Matchmaker if !self.all.ready || !self.all.queues.contains(&new.queue) => {
-                return Err(AgentRefusal::NotReady);
+                return Err(AgentRejection::NotReady);
             }
             Source::Matchmaker if new.terms.weight > 0 && self.is_cooling_down(now) => {
-                return Err(AgentRefusal::NotReady);
+                return Err(AgentRejection::NotReady);
             }
             Source::Matchmaker => 0,
         };
         self.load().admit_held(self.all.capacity.saturating_add(extra), new)?;
         if source == Source::Matchmaker && self.is_asked_already(new) {
-            return Err(AgentRefusal::Conflict);
+            return Err(AgentRejection::Conflict);
         }
         Ok(())
     }

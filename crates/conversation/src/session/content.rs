@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_base::text::matching::{Match, match_choice};
 use holdfast_base::types::{Seq, Time};
 
-use crate::session::Refusal;
+use crate::session::Rejection;
 
 /// The structured part of a message.
 #[derive(Clone, Redacted, PartialEq, Eq)]
@@ -208,7 +208,7 @@ impl Rich {
     ///
     /// # Errors
     /// The first problem found.
-    pub fn check(&self) -> Result<(), Refusal> {
+    pub fn check(&self) -> Result<(), Rejection> {
         let field = if matches!(self, Self::Answer(_)) { "answer" } else { "content" };
         let mut bytes = 0;
         let mut hidden = false;
@@ -217,18 +217,18 @@ impl Rich {
             hidden |= text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'));
         });
         if bytes > limits::CONTENT_BYTES {
-            return Err(Refusal::TooLarge { field, limit: limits::CONTENT_BYTES as u64 });
+            return Err(Rejection::TooLarge { field, limit: limits::CONTENT_BYTES as u64 });
         }
         if hidden {
-            return Err(Refusal::Malformed { field, wants: "contains control characters" });
+            return Err(Rejection::Malformed { field, wants: "contains control characters" });
         }
         match self {
             Self::Content(content) => content.check(),
             Self::Answer(answer) if answer.picked.is_empty() && answer.values.is_empty() => {
-                Err(Refusal::Malformed { field, wants: "must have `picked` or `values`" })
+                Err(Rejection::Malformed { field, wants: "must have `picked` or `values`" })
             }
             Self::Answer(answer) if answer.picked.len().max(answer.values.len()) > limits::CONTENT_ITEMS => {
-                Err(Refusal::TooLarge { field, limit: limits::CONTENT_ITEMS as u64 })
+                Err(Rejection::TooLarge { field, limit: limits::CONTENT_ITEMS as u64 })
             }
             Self::Answer(_) | Self::Attributes(_) | Self::Template(_) => Ok(()),
         }
@@ -265,7 +265,7 @@ impl Content {
         }
     }
 
-    fn check(&self) -> Result<(), Refusal> {
+    fn check(&self) -> Result<(), Rejection> {
         let most = match self.kind {
             Kind::Cards => limits::CONTENT_CARDS,
             Kind::Link | Kind::Media => 1,
@@ -275,7 +275,7 @@ impl Content {
             return Err(wrong("has no `items`"));
         }
         if self.items.len() > most {
-            return Err(Refusal::TooLarge { field: "content", limit: most as u64 });
+            return Err(Rejection::TooLarge { field: "content", limit: most as u64 });
         }
         self.items.iter().try_for_each(|item| item.check(self.kind))?;
         let actions = self.items.iter().flat_map(|item| &item.actions).map(|action| &action.id);
@@ -312,7 +312,7 @@ impl Content {
 }
 
 impl Item {
-    fn check(&self, kind: Kind) -> Result<(), Refusal> {
+    fn check(&self, kind: Kind) -> Result<(), Rejection> {
         let long = |id: &String| id.chars().count() > limits::CONTENT_ID_CHARS;
         if long(&self.id) || self.actions.iter().any(|action| long(&action.id)) {
             return Err(wrong("has an `id` of more than 64 characters"));
@@ -354,8 +354,8 @@ fn is_page(url: &str) -> bool {
     !host.is_empty() && url.len() <= limits::URL_BYTES && !url.chars().any(char::is_whitespace)
 }
 
-const fn wrong(wants: &'static str) -> Refusal {
-    Refusal::Malformed { field: "content", wants }
+const fn wrong(wants: &'static str) -> Rejection {
+    Rejection::Malformed { field: "content", wants }
 }
 
 impl Question {
@@ -363,7 +363,7 @@ impl Question {
     ///
     /// # Errors
     /// The first mismatch found.
-    pub fn check(&self, answer: &Answer) -> Result<(), Refusal> {
+    pub fn check(&self, answer: &Answer) -> Result<(), Rejection> {
         if answer.to != self.seq {
             return Ok(());
         }
@@ -381,7 +381,7 @@ impl Question {
         } else {
             return Ok(());
         };
-        Err(Refusal::Malformed { field: "answer", wants })
+        Err(Rejection::Malformed { field: "answer", wants })
     }
 
     /// Interprets typed text as a choice, by its title or its position in the list.

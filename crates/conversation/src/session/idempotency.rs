@@ -18,7 +18,7 @@ use crate::session::event::{
     LinkKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange, WholeEmail,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
+use crate::session::rejection::Rejection;
 use crate::session::sanitize::canonical_arguments;
 
 /// The result of an act, returned only after it is published (promise P1).
@@ -54,7 +54,7 @@ pub fn result(
     event: &Event,
     later: impl Iterator<Item = Arc<Event>>,
     masks: &[Masks],
-) -> Result<Receipt, Refusal> {
+) -> Result<Receipt, Rejection> {
     let receipt = answer(request, event)?;
     if differs_under(request, event, masks) {
         return Err(reused(request));
@@ -68,18 +68,18 @@ pub fn differs_under(request: &ActRequest, event: &Event, masks: &[Masks]) -> bo
     event.masked > 0 && !request.could_become(&event.what, masks)
 }
 
-const fn reused(request: &ActRequest) -> Refusal {
-    if matches!(request.act, Act::Create { .. }) { Refusal::AlreadyCreated } else { Refusal::IdReused }
+const fn reused(request: &ActRequest) -> Rejection {
+    if matches!(request.act, Act::Create { .. }) { Rejection::AlreadyCreated } else { Rejection::IdReused }
 }
 
 /// The original result, or an error if the content differs. It compares no text of a masked event.
 ///
 /// # Errors
-/// [`Refusal::IdReused`] or, for a create, [`Refusal::AlreadyCreated`].
-pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
+/// [`Rejection::IdReused`] or, for a create, [`Rejection::AlreadyCreated`].
+pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Rejection> {
     if let (Act::Join { holder: Some(_), .. }, EventKind::Joined(_)) = (&request.act, &event.what) {
         if !is_holder(request, event) {
-            return Err(Refusal::InvitationUsed);
+            return Err(Rejection::InvitationUsed);
         }
     } else if !is_same_act(&request.act, event) {
         return Err(reused(request));
@@ -436,10 +436,14 @@ mod tests {
         let stored = |masked| Event { masked, ..event(EventKind::message("************1111")) };
         let send = request(Act::say("4111111111111111", Audience::All));
         assert!(answer(&send, &stored(1)).is_ok());
-        assert_eq!(answer(&send, &stored(0)), Err(Refusal::IdReused), "the asterisks were typed, not masked");
+        assert_eq!(
+            answer(&send, &stored(0)),
+            Err(Rejection::IdReused),
+            "the asterisks were typed, not masked"
+        );
         assert_eq!(
             answer(&request(Act::Note { text: "4111111111111111".into() }), &stored(1)),
-            Err(Refusal::IdReused)
+            Err(Rejection::IdReused)
         );
     }
 
@@ -468,9 +472,9 @@ mod tests {
             answer(&join("kim", "Kimberley"), &joined(Some("kim"))).map(|got| got.party),
             Ok(Some(PartyId(1)))
         );
-        assert_eq!(answer(&join("lou", "Kim"), &joined(Some("kim"))), Err(Refusal::InvitationUsed));
+        assert_eq!(answer(&join("lou", "Kim"), &joined(Some("kim"))), Err(Rejection::InvitationUsed));
         // A node of the first release wrote it.
         assert!(answer(&join("kim", "Kim"), &joined(None)).is_ok());
-        assert_eq!(answer(&join("lou", "Lou"), &joined(None)), Err(Refusal::InvitationUsed));
+        assert_eq!(answer(&join("lou", "Lou"), &joined(None)), Err(Rejection::InvitationUsed));
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! | Module | Purpose |
 //! |---|---|
-//! | [`event`], [`input`], [`refusal`] | All events, inputs and rejections |
+//! | [`event`], [`input`], [`rejection`] | All events, inputs and rejections |
 //! | [`content`] | The structured part of a message |
 //! | [`amendments`] | The final text of messages that were edited or deleted |
 //! | [`redaction`] | Removes text from stored events |
@@ -45,7 +45,7 @@ pub mod lookup;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
 pub mod redaction;
-pub mod refusal;
+pub mod rejection;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod rules;
 #[deny(clippy::wildcard_enum_match_arm)]
@@ -64,7 +64,7 @@ pub use decide::presence::{Presence, UPLOAD_REPORT_EVERY};
 pub use decide::routing::request::requirements;
 pub use effects::{ActionRequest, Effect, OutboundId, PendingEffect, outbound};
 pub use follow_up::{FollowUp, FollowUpReason, Recipient};
-pub use refusal::Refusal;
+pub use rejection::Rejection;
 pub use sanitize::mask::Hidden;
 pub use state::action::{ActionStage, OpenAction};
 pub use state::center::consult::{Colleague, OpenConsult};

@@ -8,7 +8,7 @@ use holdfast_config::center::{Center, Service};
 
 use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::session::state::messaging::moderation::Retraction;
-use crate::session::{Ephemeral, Phase, Refusal, Session, bot_view};
+use crate::session::{Ephemeral, Phase, Rejection, Session, bot_view};
 
 /// How much a reader may see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -153,12 +153,12 @@ impl Session {
     ///
     /// # Errors
     /// The caller is an unknown party, or an agent who is not involved in the conversation.
-    pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
+    pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Rejection> {
         if self.phase == Phase::NotCreated {
-            return Err(Refusal::NoSession);
+            return Err(Rejection::NoSession);
         }
         let (parties, level) = match who {
-            Actor::Party(party) => (vec![*party], self.level_of(*party).ok_or(Refusal::NotInSession)?),
+            Actor::Party(party) => (vec![*party], self.level_of(*party).ok_or(Rejection::NotInSession)?),
             Actor::Staff(agent) => self.staff_reader(agent, supervisor)?,
             Actor::Integration(_) if supervisor => (Vec::new(), Level::Supervisor),
             Actor::Integration(_) => (Vec::new(), Level::Staff),
@@ -188,8 +188,8 @@ impl Session {
     ///
     /// # Errors
     /// As for [`Self::reader`].
-    pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
-        let reader = self.reader(who, supervisor).or_else(|refusal| {
+    pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Rejection> {
+        let reader = self.reader(who, supervisor).or_else(|rejection| {
             let parties = Vec::new();
             let level = Level::Staff;
             let withheld = Vec::new();
@@ -198,7 +198,7 @@ impl Session {
                     || center.has_team_reading() && center.is_team_member(agent, self.unit()));
             is_admitted
                 .then(|| Reader { who: who.clone(), parties, level, until: None, withheld, bot_masks: None })
-                .ok_or(refusal)
+                .ok_or(rejection)
         })?;
         let is_bot =
             matches!(who, Actor::Staff(agent) if center.agents.get(agent).is_some_and(|it| it.is_bot));
@@ -227,7 +227,7 @@ impl Session {
         self.level_of(party).is_some_and(|level| level > Level::Customer)
     }
 
-    fn staff_reader(&self, agent: &AgentId, supervisor: bool) -> Result<(Vec<PartyId>, Level), Refusal> {
+    fn staff_reader(&self, agent: &AgentId, supervisor: bool) -> Result<(Vec<PartyId>, Level), Rejection> {
         let mut stays = self.stays_of(agent);
         // An earlier join as a supervisor grants access only while the agent still has the supervisor role.
         stays.retain(|(_, role)| supervisor || *role != Role::Supervisor);
@@ -240,7 +240,7 @@ impl Session {
             || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent)
             || self.colleagues().any(|colleague| colleague.agent == *agent);
         if !concerned && !supervisor {
-            return Err(Refusal::NotInSession);
+            return Err(Rejection::NotInSession);
         }
         let level = if supervisor { Level::Supervisor } else { Level::Staff };
         Ok((stays.into_iter().map(|(party, _)| party).collect(), level))

@@ -7,8 +7,8 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_store::runtime::oneshot;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 use super::DecisionLog;
@@ -115,7 +115,7 @@ impl Rows for DecisionLog {
         self.0.rows.is_encrypted()
     }
 
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.0.rows.admits()
     }
 

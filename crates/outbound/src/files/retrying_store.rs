@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::{Batch, Mutation, Page, Refused, Rows, Slice, WriteError};
+use holdfast_store::store::rows::{Batch, Mutation, Page, Rows, Slice, WriteError, WriteRejection};
 
 use super::FilesError;
 
@@ -27,18 +27,18 @@ impl RetryingStore {
     /// Whether the store's free space is below its reserve.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        self.rows.admits() == Some(Refused::Full)
+        self.rows.admits() == Some(WriteRejection::Full)
     }
 
     pub(super) async fn write(&self, mutation: Mutation) -> Result<(), FilesError> {
         loop {
             match self.rows.write(Batch { mutations: vec![mutation.clone()] }).await {
                 Ok(()) => return Ok(()),
-                Err(WriteError::Refused(Refused::Full)) => return Err(FilesError::Full),
-                Err(WriteError::Refused(Refused::Closing)) => {
+                Err(WriteError::Rejected(WriteRejection::Full)) => return Err(FilesError::Full),
+                Err(WriteError::Rejected(WriteRejection::Closing)) => {
                     return Err(FilesError::Away("the store is closing".into()));
                 }
-                Err(WriteError::Refused(Refused::Busy) | WriteError::Unknown(_)) => {}
+                Err(WriteError::Rejected(WriteRejection::Busy) | WriteError::Unknown(_)) => {}
             }
             self.runtime.sleep(Duration::from_millis(limits::FILES_AGAIN)).await;
         }

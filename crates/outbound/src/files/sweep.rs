@@ -10,7 +10,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{MessageId, Seq, Time};
 use holdfast_conversation::session::event::{Actor, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
@@ -108,7 +108,7 @@ impl Sweeper {
         let mut found = Reference::Nowhere;
         loop {
             let page = match self.router.page(system(), copy.session, from, limits::PAGE_EVENTS).await {
-                Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => {
+                Err(RequestError::Rejected(Rejection::NoSession | Rejection::Erased)) => {
                     return Ok(Reference::Nowhere);
                 }
                 page => page?,
@@ -146,7 +146,8 @@ impl Sweeper {
         let id = MessageId(format!("gone-{:032x}", copy.key));
         let ask = ActRequest { by: Actor::System, id, after: Some(file), act: Act::RemoveFile { file } };
         match self.router.ask(system(), copy.session, ask).await {
-            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::Erased | Refusal::NoFile)) => {
+            Ok(_)
+            | Err(RequestError::Rejected(Rejection::Stopped | Rejection::Erased | Rejection::NoFile)) => {
                 Ok(())
             }
             Err(error) => Err(error),

@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_conversation::contact::ContactErasure;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::supplied::supplied_by;
 use holdfast_store::metrics;
@@ -207,7 +207,7 @@ impl Job {
         let probe = Mutation::Delete { table: Table::Audit, partition, clustering, timestamp: ERASED };
         match self.privacy.source.rows().write(Batch { mutations: vec![probe] }).await {
             Err(WriteError::Unknown(cause)) => format!("the store does not accept the write: {cause}"),
-            Ok(()) | Err(WriteError::Refused(_)) => error.to_string(),
+            Ok(()) | Err(WriteError::Rejected(_)) => error.to_string(),
         }
     }
 
@@ -223,7 +223,7 @@ impl Job {
             },
             Subject::AgentDay { agent, run } => match self.eraser.erase(JournalId::Agent(agent, run)).await {
                 Ok(_) => Ok(true),
-                Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(false),
+                Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(false),
                 Err(error) => Err(failure("erasing an agent's day", error)),
             },
             Subject::Contact { contact, keep, unused_since, excluded_before } => {

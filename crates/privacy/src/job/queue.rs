@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_conversation::contact::EntryId;
 use holdfast_store::metrics;
 use holdfast_store::store::revisions::Watch;
-use holdfast_store::store::rows::Refused;
+use holdfast_store::store::rows::WriteRejection;
 
 use super::request::Checked;
 use super::{Job, Retry, TICK};
@@ -176,7 +176,7 @@ impl Job {
         let noted = if error == PrivacyError::NoErasure && now >= seen.since + ABANDONED_AFTER {
             self.replace_entry(&seen.entry, None).await
         } else {
-            let is_full = self.privacy.source.rows().admits() == Some(Refused::Full);
+            let is_full = self.privacy.source.rows().admits() == Some(WriteRejection::Full);
             let cause = if is_full { "the store is full; " } else { "" };
             let text: String = format!("{cause}{error}").chars().take(ERROR_CHARS).collect();
             let note = |request: &mut Request| {

@@ -6,7 +6,7 @@ mod transfer;
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_conversation::contact::EntryId;
-use holdfast_store::store::rows::Refused;
+use holdfast_store::store::rows::WriteRejection;
 
 pub use transfer::{Restore, Restored};
 
@@ -218,7 +218,7 @@ impl Privacy {
         let mut erasure = Erasure::from(request);
         if request.status == Status::Running
             && self.now().since(request.requested_at) >= DELAYED_AFTER
-            && self.source.rows().admits() == Some(Refused::Full)
+            && self.source.rows().admits() == Some(WriteRejection::Full)
         {
             erasure.last_error.get_or_insert_with(|| "the store is full; free disk space".to_owned());
         }

@@ -17,7 +17,8 @@ use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use parking_lot::Mutex;
 use proptest::prelude::Rng;
@@ -89,7 +90,7 @@ impl Flaky {
 }
 
 impl Rows for Flaky {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         None
     }
 

@@ -23,7 +23,7 @@ use holdfast_shard_api::api::{RequestError, StaffRouter, Wait};
 use holdfast_store::store::addresses::{AddressBook, AddressError};
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::reading::{Proof, proof};
-use holdfast_store::store::rows::{ReadError, Refused, Rows, WriteError};
+use holdfast_store::store::rows::{ReadError, Rows, WriteError, WriteRejection};
 pub use import::Options;
 
 use crate::Conversation;
@@ -154,7 +154,7 @@ impl From<RequestError> for RecordsError {
 
 impl From<WriteError> for RecordsError {
     fn from(error: WriteError) -> Self {
-        if error == WriteError::Refused(Refused::Full) {
+        if error == WriteError::Rejected(WriteRejection::Full) {
             Self::Full
         } else {
             Self::Unavailable(error.to_string())

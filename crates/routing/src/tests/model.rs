@@ -173,7 +173,9 @@ impl Model {
             Call::Denied(index) if index < self.in_flight.len() => {
                 let Proposal { reservation, agent, .. } = self.in_flight.remove(index).proposal;
                 self.matchmaker.denied(reservation, now);
-                self.agents.entry(agent).and_modify(|(_, paused)| *paused = now.plus(limits::REFUSED_PAUSE));
+                self.agents
+                    .entry(agent)
+                    .and_modify(|(_, paused)| *paused = now.plus(limits::REJECTED_PROPOSAL_PAUSE));
             }
             Call::Reserved(_) | Call::Denied(_) => {}
             Call::Profile(agent, skills, unit) => {

@@ -1,6 +1,6 @@
 //! Acts that need an agent's capacity: a pull, a warm transfer, and a consult with a named agent.
 //!
-//! The session checks the request and replies with [`Refusal::NeedsCapacity`]. The node that handles the
+//! The session checks the request and replies with [`Rejection::NeedsCapacity`]. The node that handles the
 //! request then asks the agent's journal, and sends the act again under the same id. Every step is
 //! idempotent, so a client's retry may start over on any node.
 //!
@@ -9,7 +9,7 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::agent::event::Pull;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{Demand, PullReservation};
 use holdfast_conversation::session::input::{Act, ActRequest};
 
@@ -30,7 +30,7 @@ pub async fn ask(
         return router.ask(who, session, request).await;
     }
     match router.ask(who.clone(), session, request.clone()).await {
-        Err(RequestError::Refused(Refusal::NeedsCapacity(demand))) => {
+        Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) => {
             Box::pin(complete(router, who, session, request, *demand)).await
         }
         result => result,

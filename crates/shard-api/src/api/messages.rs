@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_base::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
-use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::{AgentAct, AgentInput};
 use holdfast_conversation::session::input::{ActRequest, FromAgent, ReservationReply};
 use holdfast_routing::WaitReport;
@@ -126,7 +126,7 @@ impl Query {
     }
 
     /// Responds with an error.
-    pub fn refuse(self, error: RequestError) {
+    pub fn reject(self, error: RequestError) {
         match self {
             Self::Attach { reply, .. } => drop(reply.send(Err(error))),
             Self::Page { reply, .. } => drop(reply.send(Err(error))),
@@ -214,7 +214,7 @@ pub enum ToMatchmaker {
     /// An agent has signed out.
     Gone(AgentId),
     /// An agent's journal accepted or rejected a proposal.
-    Answered(ReservationId, Result<(), AgentRefusal>),
+    Answered(ReservationId, Result<(), AgentRejection>),
     /// Shards have changed owners, so any proposal without a response may have been lost.
     OwnersChanged,
     /// Asks for a session's queue position and estimated wait.

@@ -38,7 +38,7 @@ use holdfast_conversation::contact::{ChangeRequest, ContactRequest, Written};
 use holdfast_conversation::session::RecordState;
 use holdfast_conversation::session::event::{Actor, Event};
 use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_store::runtime::watch;
 use holdfast_store::store::contacts::ContactReader;
 pub use mailbox::{Mailbox, MailboxMeter};
@@ -56,11 +56,11 @@ pub enum RequestError {
     /// The session rejected the request, and nothing was stored.
     #[error(transparent)]
     #[peer(1)]
-    Refused(#[peer(2)] #[from] Refusal),
+    Rejected(#[peer(2)] #[from] Rejection),
     /// The agent's journal rejected the request, and nothing was stored.
     #[error(transparent)]
     #[peer(2)]
-    AgentRefused(#[peer(2)] #[from] holdfast_conversation::agent::AgentRefusal),
+    AgentRejected(#[peer(2)] #[from] holdfast_conversation::agent::AgentRejection),
     /// No response arrived within the deadline. The change may already be stored, may be stored later, or may
     /// never be stored.
     #[error("outcome unknown; retry with the same id")]

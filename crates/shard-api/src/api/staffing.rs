@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, SessionId};
 use holdfast_conversation::agent::event::{ExternalWork, Held};
-use holdfast_conversation::agent::{AgentRefusal, Load};
+use holdfast_conversation::agent::{AgentRejection, Load};
 use holdfast_conversation::session::event::SendHistory;
 use holdfast_conversation::session::{Level, OpenConsult, Reader, Session};
 
@@ -109,9 +109,9 @@ impl AgentSummary {
     ///
     /// # Errors
     /// The agent is signed out or has no capacity.
-    pub fn admits(&self, session: SessionId, weight: u32) -> Result<(), AgentRefusal> {
+    pub fn admits(&self, session: SessionId, weight: u32) -> Result<(), AgentRejection> {
         if self.devices.is_empty() {
-            return Err(AgentRefusal::NotSignedIn);
+            return Err(AgentRejection::NotSignedIn);
         }
         self.load().admit(self.capacity, session, weight, Purpose::Consult(Seq(0)))
     }

@@ -71,7 +71,7 @@ async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: Bytes) -> Result<boo
         Ok(Swap::Won) => Ok(true),
         Ok(Swap::Lost(found)) => Ok(found == Some(value)),
         Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
-        Err(WriteError::Refused(_)) => Err(RequestError::Full),
+        Err(WriteError::Rejected(_)) => Err(RequestError::Full),
     }
 }
 

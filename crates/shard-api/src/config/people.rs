@@ -54,7 +54,7 @@ pub async fn put(
             // retries if the user is still not stored.
             Ok(_) => {}
             Err(WriteError::Unknown(_)) => return Err(RequestError::Unknown),
-            Err(WriteError::Refused(_)) => return Err(RequestError::Full),
+            Err(WriteError::Rejected(_)) => return Err(RequestError::Full),
         }
     }
     Err(RequestError::Busy { retry_ms: 1_000 })

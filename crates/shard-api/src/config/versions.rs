@@ -278,7 +278,7 @@ async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: String) -> Result<Op
         Ok(Swap::Won) => Ok(None),
         Ok(Swap::Lost(Some(found))) => Ok(Some(found)),
         Ok(Swap::Lost(None)) | Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
-        Err(WriteError::Refused(_)) => Err(RequestError::Full),
+        Err(WriteError::Rejected(_)) => Err(RequestError::Full),
     }
 }
 

@@ -10,7 +10,7 @@ use holdfast_base::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, 
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, LeaveReason, Notice, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Head, Refusal, Session, email};
+use holdfast_conversation::session::{Head, Rejection, Session, email};
 use holdfast_store::store::contacts::{ContactReader, Hasher};
 use holdfast_store::store::journal::record;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows, Slice, Table};
@@ -120,29 +120,29 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         let mut last = readdressed(self.summary(session).await?);
         if last.channel.is_some() {
             // Only the channel continues its threads, and no token is valid for its customer.
-            return Err(Refusal::NoSession.into());
+            return Err(Rejection::NoSession.into());
         }
         if !self.center.services.get(&last.service).is_some_and(|service| service.asynchronous.enabled) {
-            return Err(Refusal::NotAsync.into());
+            return Err(Rejection::NotAsync.into());
         }
         if last.ended.is_none() {
-            return Err(Refusal::SessionOpen.into());
+            return Err(Rejection::SessionOpen.into());
         }
         let mut nick = self.nick_of(session, party).await?;
         let mut next = successor(&self.hasher, session);
         for _ in 0..SKIPPED_MAX {
             let summary = match self.summary(next).await {
-                Err(RequestError::Refused(Refusal::Erased)) => {
+                Err(RequestError::Rejected(Rejection::Erased)) => {
                     next = successor(&self.hasher, next);
                     continue;
                 }
-                Err(RequestError::Refused(Refusal::NoSession)) => {
+                Err(RequestError::Rejected(Rejection::NoSession)) => {
                     if last.id != session {
                         nick = self.nick_of(last.id, CUSTOMER).await?;
                     }
                     match self.create(next, &last, nick.clone()).await {
                         // A concurrent request created it with other data.
-                        Err(RequestError::Refused(Refusal::AlreadyCreated)) => continue,
+                        Err(RequestError::Rejected(Rejection::AlreadyCreated)) => continue,
                         created => return Ok(Response::Reopened { session: next, receipt: created? }),
                     }
                 }
@@ -153,7 +153,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             }
             (next, last) = (successor(&self.hasher, next), readdressed(summary));
         }
-        Err(Refusal::ReopenExpired.into())
+        Err(Rejection::ReopenExpired.into())
     }
 
     /// Starts a conversation with the closed one's nickname, reply address and agent. It has no identity and
@@ -170,9 +170,9 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             .services
             .get(&head.service)
             .filter(|service| self.center.can_continue(service) && head.channel.is_none());
-        let unit = service.ok_or(Refusal::NotAllowed)?.unit.clone();
+        let unit = service.ok_or(Rejection::NotAllowed)?.unit.clone();
         if head.ended.is_none() {
-            return Err(Refusal::SessionOpen.into());
+            return Err(Rejection::SessionOpen.into());
         }
         let nick = self.nick_of(closed, party).await?;
         let address =
@@ -226,17 +226,17 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             from = page.next;
         }
         let allowed = customer.filter(|customer| customer.party == party && !customer.is_removed);
-        Ok(allowed.ok_or(Refusal::NotAllowed)?.nick)
+        Ok(allowed.ok_or(Rejection::NotAllowed)?.nick)
     }
 
     async fn create(&self, session: SessionId, last: &Head, nick: String) -> Result<Receipt, RequestError> {
-        let service = self.center.services.get(&last.service).ok_or(Refusal::NotAsync)?;
+        let service = self.center.services.get(&last.service).ok_or(Rejection::NotAsync)?;
         let within = service.asynchronous.reopen_within;
         if last.ended.is_none_or(|ended| within == 0 || self.now > ended.plus(within)) {
-            return Err(Refusal::ReopenExpired.into());
+            return Err(Rejection::ReopenExpired.into());
         }
         if !service.anonymous && last.identity.is_none() {
-            return Err(Refusal::NotAllowed.into());
+            return Err(Rejection::NotAllowed.into());
         }
         let reopened = last.continuation();
         let by = Actor::Party(CUSTOMER);
@@ -274,7 +274,7 @@ fn readdressed(Summary { mut head, data, recipient, .. }: Summary) -> Head {
 /// The response for a successor that another request has created.
 fn rejoin(summary: &Summary) -> Result<Response, RequestError> {
     if !summary.parties.iter().any(|party| party.id == CUSTOMER) {
-        return Err(Refusal::SessionOpen.into());
+        return Err(Rejection::SessionOpen.into());
     }
     let at = summary.head.started;
     let party = Some(CUSTOMER);

@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::{Decoded, Keys, Peer, Row, nested};
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_store::store::journal::Epoch;
 
 use super::{Fields, KIND, Writer};
@@ -13,7 +13,7 @@ use crate::api::RequestError;
 pub enum PeerError {
     /// An error for the client.
     #[error(transparent)]
-    Refused(#[from] RequestError),
+    Rejected(#[from] RequestError),
     /// The node does not own the shard in the newest epoch that it knows. The caller retries at the owner
     /// with the same id, because the request may have been stored before the node lost the shard.
     #[error("this node does not own it in epoch {}", .epoch.0)]
@@ -27,9 +27,9 @@ pub enum PeerError {
 impl From<PeerError> for RequestError {
     fn from(error: PeerError) -> Self {
         match error {
-            PeerError::Refused(error) => error,
+            PeerError::Rejected(error) => error,
             PeerError::NotOwner { .. } => Self::Unknown,
-            PeerError::Stale { seq } => Self::Refused(Refusal::Stale { known: seq }),
+            PeerError::Stale { seq } => Self::Rejected(Rejection::Stale { known: seq }),
         }
     }
 }
@@ -42,7 +42,7 @@ impl Row<Peer> for PeerError {
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
-            Self::Refused(error) => row.flatten(error),
+            Self::Rejected(error) => row.flatten(error),
             Self::NotOwner { epoch } => {
                 row.u64(KIND, 9);
                 row.put(4, epoch);
@@ -58,7 +58,7 @@ impl Row<Peer> for PeerError {
         Ok(match row.get::<u64>(KIND)? {
             9 => Self::NotOwner { epoch: row.get(4)? },
             10 => Self::Stale { seq: row.get(5)? },
-            _ => Self::Refused(row.flatten()?),
+            _ => Self::Rejected(row.flatten()?),
         })
     }
 }

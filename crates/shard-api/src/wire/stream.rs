@@ -74,7 +74,7 @@ pub enum Down {
     Agent(#[show] AgentEvent),
     /// The attach was rejected.
     #[peer(7)]
-    Refused(#[peer(5)] #[show] PeerError),
+    Rejected(#[peer(5)] #[show] PeerError),
     /// This node is the owner and accepts [`Up`] messages.
     #[peer(8)]
     Opened,
@@ -134,7 +134,7 @@ impl Down {
             Self::Agent(event) => Delivery::Agent(Arc::new(event)),
             Self::AgentEnded => Delivery::AgentEnded,
             Self::Alert(alert) => Delivery::Alert(alert),
-            Self::Attached(_) | Self::Refused(_) | Self::Opened => return Ok(None),
+            Self::Attached(_) | Self::Rejected(_) | Self::Opened => return Ok(None),
         }))
     }
 }
@@ -143,7 +143,7 @@ impl From<Delivery> for Down {
     fn from(delivery: Delivery) -> Self {
         match delivery {
             Delivery::Answer { tag, result } => {
-                Self::Answer { tag, result: result.map_err(PeerError::Refused) }
+                Self::Answer { tag, result: result.map_err(PeerError::Rejected) }
             }
             Delivery::Event { event, .. } => Self::event(&event),
             Delivery::Typing { party, agent, on, preview, .. } => {

@@ -51,7 +51,7 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::ToDirectory;
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::{FenceState, ReadError, Refused};
+use holdfast_store::store::rows::{FenceState, ReadError, WriteRejection};
 use parking_lot::Mutex;
 
 use self::locks::Locks;
@@ -140,10 +140,12 @@ impl Directory {
             ContactRequest::Unlink(_) | ContactRequest::Erase(_) | ContactRequest::Withdraw(_)
         );
         let result = match self.services.rows.admits() {
-            Some(Refused::Full) if is_erasure => self.outcome(&request).await,
-            Some(Refused::Full) => Err(RequestError::Full),
-            Some(Refused::Busy) => Err(RequestError::Busy { retry_ms: holdfast_base::limits::REPEAT_AFTER }),
-            Some(Refused::Closing) => Err(RequestError::Closing),
+            Some(WriteRejection::Full) if is_erasure => self.outcome(&request).await,
+            Some(WriteRejection::Full) => Err(RequestError::Full),
+            Some(WriteRejection::Busy) => {
+                Err(RequestError::Busy { retry_ms: holdfast_base::limits::REPEAT_AFTER })
+            }
+            Some(WriteRejection::Closing) => Err(RequestError::Closing),
             None => self.outcome(&request).await,
         };
         // The caller may have stopped waiting.

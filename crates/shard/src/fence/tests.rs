@@ -8,7 +8,8 @@ use bytes::Bytes;
 use futures_util::FutureExt;
 use holdfast_store::runtime::{Real, Runtime, mpsc, oneshot};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 use super::order::{CheckOrder, Next};
@@ -115,7 +116,7 @@ fn a_later_check_in_flight_covers_the_requests_of_a_failed_one() {
 struct Gate(mpsc::Sender<oneshot::Sender<Result<FenceState, ReadError>>>);
 
 impl Rows for Gate {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         None
     }
 

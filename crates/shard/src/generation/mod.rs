@@ -228,7 +228,7 @@ async fn take(
         // This node must not use the generation number even if the row now contains it, because another node
         // may have written the same number.
         Err(WriteError::Unknown(_)) => Ok(Taken::Not(read(rows).await?)),
-        Err(refused @ WriteError::Refused(_)) => Err(GenerationError::Store(refused.to_string())),
+        Err(rejected @ WriteError::Rejected(_)) => Err(GenerationError::Store(rejected.to_string())),
     }
 }
 

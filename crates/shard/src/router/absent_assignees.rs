@@ -87,7 +87,7 @@ async fn load_waiting(
             let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
             let request = ActRequest { by: Actor::System, id: MessageId("load".into()), after: None, act };
             match services.local_shards.ask_session(session, request).await {
-                Ok(_) | Err(RequestError::Refused(_)) => {}
+                Ok(_) | Err(RequestError::Rejected(_)) => {}
                 Err(error) => return Err(error),
             }
         }

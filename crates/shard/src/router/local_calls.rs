@@ -24,7 +24,7 @@ use crate::services::local::{LocalShards, Unsent};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Missed {
     /// The owner rejected the request.
-    Refused(RequestError),
+    Rejected(RequestError),
     /// The shard has no worker on this node, or the worker ended before responding. The caller should retry
     /// with the same id at the next owner.
     NotOwner,
@@ -124,7 +124,7 @@ impl LocalCalls {
             Ok(()) => return Ok(()),
             Err(Unsent::Full(unsent)) => {
                 holdfast_store::metrics::shed("shard_queue");
-                (Missed::Refused(busy()), unsent)
+                (Missed::Rejected(busy()), unsent)
             }
             Err(Unsent::NotHere(unsent)) => (Missed::NotOwner, unsent),
         };
@@ -163,7 +163,7 @@ impl LocalCalls {
     ) -> Called<Response> {
         let (reply, answer) = oneshot::channel();
         let sent = self.local_shards.matchmaker(make(reply)).map_err(|unsent| match unsent {
-            Unsent::Full(_) => Missed::Refused(busy()),
+            Unsent::Full(_) => Missed::Rejected(busy()),
             Unsent::NotHere(_) => Missed::NotOwner,
         });
         Box::pin(async move {
@@ -175,7 +175,7 @@ impl LocalCalls {
     /// Completes when the shard's worker has read all journals that the shard lists as active.
     fn recovered(&self, shard: u16) -> Called<Response> {
         let asked = self.local_shards.recovered(shard).map_err(|unsent| match unsent {
-            Unsent::Full(()) => Missed::Refused(busy()),
+            Unsent::Full(()) => Missed::Rejected(busy()),
             Unsent::NotHere(()) => Missed::NotOwner,
         });
         Box::pin(async move { asked?.await.map(|()| Response::Yes).map_err(|_| Missed::NotOwner) })
@@ -210,13 +210,13 @@ fn answered<T: Send + 'static, R: Send + 'static, M>(
     match sent {
         Ok(()) => Box::pin(async move {
             match answer.await {
-                Ok(result) => result.map(wrap).map_err(Missed::Refused),
+                Ok(result) => result.map(wrap).map_err(Missed::Rejected),
                 Err(_) => Err(Missed::NotOwner),
             }
         }),
         Err(Unsent::Full(_)) => {
             holdfast_store::metrics::shed("shard_queue");
-            Box::pin(std::future::ready(Err(Missed::Refused(busy()))))
+            Box::pin(std::future::ready(Err(Missed::Rejected(busy()))))
         }
         Err(Unsent::NotHere(_)) => Box::pin(std::future::ready(Err(Missed::NotOwner))),
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{RequestError, Wait};
@@ -64,8 +64,8 @@ impl OwnerSearch {
         Box::pin(async move {
             let answer = answer.await.map_err(|_| Missed::NotOwner)?;
             Answer::decode(&answer).map_err(|_| Missed::NotOwner)?.0.map_err(|why| match why {
-                PeerError::Refused(error) => Missed::Refused(error),
-                PeerError::Stale { seq } => Missed::Refused(Refusal::Stale { known: seq }.into()),
+                PeerError::Rejected(error) => Missed::Rejected(error),
+                PeerError::Stale { seq } => Missed::Rejected(Rejection::Stale { known: seq }.into()),
                 PeerError::NotOwner { .. } => Missed::NotOwner,
             })
         })
@@ -89,14 +89,17 @@ impl OwnerSearch {
             match select(asked, self.owners.changed(shard, owner.clone())).await {
                 Either::Left((Ok(result), _)) => return Ok(result),
                 // An owner with fewer events than the caller may have been evicted without knowing it yet.
-                Either::Left((Err(Missed::Refused(RequestError::Refused(Refusal::Stale { known }))), _)) => {
+                Either::Left((
+                    Err(Missed::Rejected(RequestError::Rejected(Rejection::Stale { known }))),
+                    _,
+                )) => {
                     stale += 1;
                     if stale > limits::STALE_TRIES {
-                        return Err(Refusal::Stale { known }.into());
+                        return Err(Rejection::Stale { known }.into());
                     }
                     self.pause(shard, &owner, 0).await;
                 }
-                Either::Left((Err(Missed::Refused(error)), _)) => return Err(error),
+                Either::Left((Err(Missed::Rejected(error)), _)) => return Err(error),
                 Either::Left((Err(Missed::NotOwner), _)) => {
                     self.pause(shard, &owner, gone).await;
                     gone += 1;

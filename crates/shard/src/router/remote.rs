@@ -110,7 +110,7 @@ impl RemoteShards for PeerShards {
             };
             match Answer::decode(&answer) {
                 Ok(Answer(Ok(response))) => Ok(response),
-                Ok(Answer(Err(PeerError::Refused(error)))) => Err(error),
+                Ok(Answer(Err(PeerError::Rejected(error)))) => Err(error),
                 Ok(Answer(Err(PeerError::NotOwner { .. } | PeerError::Stale { .. }))) | Err(_) => {
                     Err(RequestError::Unknown)
                 }

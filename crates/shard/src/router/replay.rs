@@ -5,7 +5,7 @@ use std::sync::Arc;
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_conversation::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
-use holdfast_conversation::session::{Head, Reader, Refusal};
+use holdfast_conversation::session::{Head, Reader, Rejection};
 use holdfast_shard_api::api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent,
 };
@@ -78,7 +78,7 @@ async fn post(
     page: EventPage,
 ) -> Result<Replayed, RequestError> {
     let center = services.centers.current();
-    let unknown = Refusal::Malformed { field: "name", wants: "must name a webhook with `events`" };
+    let unknown = Rejection::Malformed { field: "name", wants: "must name a webhook with `events`" };
     let subscription = center.subscription(name).ok_or(unknown)?;
     let reader = Reader::of_webhook(subscription.for_staff);
     let for_staff = subscription.for_staff;

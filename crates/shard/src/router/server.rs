@@ -11,7 +11,7 @@ use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::messages::{ReplySink, ToSession};
 use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Timeout};
 use holdfast_shard_api::api::overview::SessionFilter;
@@ -120,7 +120,7 @@ impl PeerServer {
                 "denied a request that edges never make; the edge may be compromised"
             );
         }
-        Answer(Err(PeerError::Refused(Refusal::NotAllowed.into())))
+        Answer(Err(PeerError::Rejected(Rejection::NotAllowed.into())))
     }
 
     fn overview(&self, body: &[u8]) -> Bytes {
@@ -140,7 +140,7 @@ impl PeerServer {
                 let search = self.search.clone();
                 let reopened =
                     self.services.follow_closed(closed.clone(), move |request| search.send(request));
-                return Answer(reopened.await.map_err(PeerError::Refused));
+                return Answer(reopened.await.map_err(PeerError::Rejected));
             }
             Request::Recovered { epoch, .. } => self.wait_for_worker(shard, epoch.0 + 1).await,
             _ => self.wait_for_worker(shard, 0).await,
@@ -180,10 +180,10 @@ impl PeerServer {
 
     fn why(&self, shard: u16, missed: Missed) -> PeerError {
         match missed {
-            Missed::Refused(RequestError::Refused(Refusal::Stale { known })) => {
+            Missed::Rejected(RequestError::Rejected(Rejection::Stale { known })) => {
                 PeerError::Stale { seq: known }
             }
-            Missed::Refused(error) => PeerError::Refused(error),
+            Missed::Rejected(error) => PeerError::Rejected(error),
             Missed::NotOwner => {
                 let epoch = match self.search.owners.owner(shard) {
                     Owner::Here(epoch) | Owner::There(_, epoch) => Epoch(epoch),
@@ -452,14 +452,14 @@ impl StreamServer<'_> {
             (Up::Submit { tag, ask }, Open::Session { who, session }) => {
                 if let Err(denied) = self.serve.rights.ask(who, &ask) {
                     self.serve.log_denied(self.from, denied);
-                    let refused = PeerError::Refused(Refusal::NotAllowed.into());
-                    return self.send_down(&Down::Answer { tag, result: Err(refused) }).await;
+                    let rejected = PeerError::Rejected(Rejection::NotAllowed.into());
+                    return self.send_down(&Down::Answer { tag, result: Err(rejected) }).await;
                 }
                 let to = (self.replies.clone() as Arc<dyn ReplySink>, tag);
                 match self.serve.search.local.submit((who.clone(), *session), ask, to) {
                     Ok(()) => Ok(()),
-                    Err(Missed::Refused(error)) => {
-                        self.send_down(&Down::Answer { tag, result: Err(PeerError::Refused(error)) }).await
+                    Err(Missed::Rejected(error)) => {
+                        self.send_down(&Down::Answer { tag, result: Err(PeerError::Rejected(error)) }).await
                     }
                     Err(Missed::NotOwner) => Err(Over),
                 }
@@ -471,7 +471,7 @@ impl StreamServer<'_> {
     async fn attached(&self, result: Result<Seq, Missed>) -> Result<(), Over> {
         match result {
             Ok(seq) => self.send_down(&Down::Attached(seq)).await,
-            Err(Missed::Refused(error)) => self.send_down(&Down::Refused(PeerError::Refused(error))).await,
+            Err(Missed::Rejected(error)) => self.send_down(&Down::Rejected(PeerError::Rejected(error))).await,
             Err(Missed::NotOwner) => Err(Over),
         }
     }

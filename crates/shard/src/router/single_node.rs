@@ -44,7 +44,7 @@ fn answer<T: Send + 'static>(runtime: &Arc<dyn Runtime>, called: Called<T>) -> W
     Box::pin(async move {
         match select(called, deadline).await {
             Either::Left((Ok(result), _)) => Ok(result),
-            Either::Left((Err(Missed::Refused(error)), _)) => Err(error),
+            Either::Left((Err(Missed::Rejected(error)), _)) => Err(error),
             // The worker ended or timed out, but may have processed the request.
             Either::Left((Err(Missed::NotOwner), _)) | Either::Right(_) => Err(RequestError::Unknown),
         }

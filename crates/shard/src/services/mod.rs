@@ -13,7 +13,7 @@ use std::time::Duration;
 use holdfast_base::types::{AgentId, PartyId, SessionId};
 use holdfast_config::center::Person;
 use holdfast_config::center::version::Provenance;
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::background::erasure::ErasurePorts;
 use holdfast_shard_api::api::background::{MaintenanceJob, RecordFilter};
@@ -116,11 +116,11 @@ impl NodeServices {
     /// Returns the reader of record lists for a query. Fails if the query's cursor is invalid.
     pub(crate) fn record_lists(&self, query: &RecordQuery) -> Result<RecordLists, RequestError> {
         if query.cursor.as_deref().is_some_and(|cursor| !is_cursor(cursor)) {
-            let refusal = Refusal::Malformed {
+            let rejection = Rejection::Malformed {
                 field: "cursor",
                 wants: "is invalid: use the value returned with the previous page",
             };
-            return Err(refusal.into());
+            return Err(rejection.into());
         }
         Ok(RecordLists {
             rows: self.rows.clone(),

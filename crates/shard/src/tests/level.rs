@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{Actor, Correction, LinkKind, Linked};
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::Principal;
@@ -29,7 +29,7 @@ fn an_act_above_the_level_is_rejected_whole_until_the_level_rises() {
         let link = Linked { session: session(2), kind: LinkKind::ForwardFailed, waiting_since: None };
         let request = || ("link", None, Act::Correct(Correction::Link(link)));
         let rejected = node.ask(&system, session(1), request()).await;
-        assert_eq!(rejected, Err(Refusal::LevelTooLow { required: 7 }.into()));
+        assert_eq!(rejected, Err(Rejection::LevelTooLow { required: 7 }.into()));
         assert_eq!(node.all(session(1)).await.unwrap(), before);
 
         node.router.apply_center(1, center() + "[storage]\nlevel = 7\n").await.unwrap();

@@ -39,8 +39,8 @@ fn a_journal_that_panics_on_replay_affects_no_other_session() {
         disk.kill();
         live(async {
             let node = Node::start(&disk, &clock).await.unwrap();
-            let refused = node.say(&customer(), poisoned, (&format!("p{restart}"), None, "more")).await;
-            assert_eq!(refused, Err(RequestError::Quarantined), "restart {restart}");
+            let rejected = node.say(&customer(), poisoned, (&format!("p{restart}"), None, "more")).await;
+            assert_eq!(rejected, Err(RequestError::Quarantined), "restart {restart}");
             for id in &all[1..] {
                 accepted(&node.say(&customer(), *id, (&format!("n{restart}"), None, "go on")).await);
                 let seen = node.all(*id).await.unwrap();

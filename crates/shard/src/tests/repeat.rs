@@ -5,7 +5,7 @@
 use futures_util::stream::{self, StreamExt};
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
 use holdfast_conversation::session::Phase;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::rows::embedded::disk::Disk;
@@ -21,7 +21,7 @@ async fn assert_idempotent(node: &Node, id: SessionId, who: &Principal, name: &s
     let before = node.router.summary(super::harness::auditor(), id).await.unwrap().seq;
     assert_eq!(accepted(&node.say(who, id, (name, Some(after), "first")).await), (seq, true), "{name}");
     let other: Answer = node.say(who, id, (name, Some(after), "other")).await;
-    assert_eq!(other, Err(RequestError::Refused(Refusal::IdReused)), "{name}");
+    assert_eq!(other, Err(RequestError::Rejected(Rejection::IdReused)), "{name}");
     assert_eq!(node.router.summary(super::harness::auditor(), id).await.unwrap().seq, before, "{name}");
 }
 
@@ -82,7 +82,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
         assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
         assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
         let late = node.say(&customer(), id, ("new", Some(joined), "late")).await;
-        assert_eq!(late, Err(RequestError::Refused(Refusal::Stopped)));
+        assert_eq!(late, Err(RequestError::Rejected(Rejection::Stopped)));
     });
 }
 
@@ -160,6 +160,6 @@ fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
         let again = node.ask(&auditor(), id, ("another", Some(0), join(Some("lous-use")))).await;
         assert_eq!(accepted(&again), (first, true));
         let other = node.ask(&auditor(), id, ("another", Some(0), join(Some("kims-use-of-it")))).await;
-        assert_eq!(other, Err(RequestError::Refused(Refusal::InvitationUsed)));
+        assert_eq!(other, Err(RequestError::Rejected(Rejection::InvitationUsed)));
     });
 }

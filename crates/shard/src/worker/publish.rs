@@ -7,7 +7,7 @@ use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{Actor, EventKind};
 use holdfast_conversation::session::input::ReservationReply;
-use holdfast_conversation::session::{Presence, Refusal, Session};
+use holdfast_conversation::session::{Presence, Rejection, Session};
 use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::{Delivery, RequestError};
 use holdfast_store::store::journal::lists::ListPosition;
@@ -25,7 +25,7 @@ pub(super) struct Covered {
     /// Rows of lists that may replace others.
     replaced: Vec<Replaced>,
     /// Callers that are ahead of their journal, and the error for each.
-    ahead: Vec<(CallerAhead, Refusal)>,
+    ahead: Vec<(CallerAhead, Rejection)>,
 }
 
 /// A caller that has seen events which this owner does not have.
@@ -38,7 +38,7 @@ pub(super) enum CallerAhead {
 impl CallerAhead {
     fn reject(self, error: RequestError) {
         match self {
-            Self::Query(query) => query.refuse(error),
+            Self::Query(query) => query.reject(error),
             Self::Request(reply) => reply.give(Err(error)),
         }
     }
@@ -75,15 +75,16 @@ impl Worker {
     /// has the events; the current owner has adopted everything that was ever published. Only a fence check
     /// that starts after the request can tell which of the two this is.
     pub(super) fn reject_caller_ahead(&mut self, journal: &OpenJournal, caller: CallerAhead) {
-        let refusal = if journal.window.last() > Seq(0) { Refusal::Rewound } else { Refusal::NoSession };
+        let rejection =
+            if journal.window.last() > Seq(0) { Rejection::Rewound } else { Rejection::NoSession };
         let waiting: usize = self.checking.iter().map(|(_, covered)| covered.ahead.len()).sum();
         if waiting >= limits::SESSION_HELD {
             return caller.reject(shed("session_queue"));
         }
         match self.shared.fence_checks.now() {
-            Some(FenceState::Clean) => caller.reject(refusal.into()),
+            Some(FenceState::Clean) => caller.reject(rejection.into()),
             Some(FenceState::Fenced) => self.on_fenced(),
-            None => self.check_later(Covered { ahead: vec![(caller, refusal)], ..Covered::default() }),
+            None => self.check_later(Covered { ahead: vec![(caller, rejection)], ..Covered::default() }),
         }
     }
 
@@ -157,7 +158,7 @@ impl Worker {
     /// A fence check that began after all this was stored found nothing.
     fn on_clean_check(&mut self, journals: &mut Journals, covered: Covered) {
         holdfast_store::metrics::shard().fence_checks_shared.inc_by(covered.publish.len() as u64);
-        covered.ahead.into_iter().for_each(|(caller, refusal)| caller.reject(refusal.into()));
+        covered.ahead.into_iter().for_each(|(caller, rejection)| caller.reject(rejection.into()));
         for (id, upto) in covered.publish {
             // The agent's next day may have begun since, and the fence check does not cover it.
             if let Some(journal) = journals.get_open(&Key::of(&id)).filter(|journal| journal.id == id) {

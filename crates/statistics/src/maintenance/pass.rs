@@ -9,7 +9,7 @@ use futures_util::{StreamExt, stream};
 use holdfast_reports::{Day, Quarter};
 use holdfast_shard_api::api::background::Lease;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::{Batch, Mutation, Pending, Refused, Rows};
+use holdfast_store::store::rows::{Batch, Mutation, Pending, Rows, WriteRejection};
 
 use super::derive::Update;
 use super::finalize::Waiting;
@@ -170,9 +170,10 @@ impl Writer {
     async fn write(&self, batch: Batch) {
         let mut backoff = Backoff::new();
         loop {
-            let refused = self.rows.admits().filter(|why| *why != Refused::Full || !self.erasures.any());
-            let result = match refused {
-                Some(refused) => Err(refused.to_string()),
+            let rejected =
+                self.rows.admits().filter(|why| *why != WriteRejection::Full || !self.erasures.any());
+            let result = match rejected {
+                Some(rejected) => Err(rejected.to_string()),
                 None => self.rows.write(batch.clone()).await.map_err(|error| error.to_string()),
             };
             let Err(error) = result else { return };

@@ -16,8 +16,8 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::journal::keys::number;
 use super::reading;
 use super::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use crate::runtime::Runtime;
 
@@ -164,7 +164,7 @@ impl Rows for Revisions {
         self.rows.is_encrypted()
     }
 
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.rows.admits()
     }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::link::wire::Frame;
-use super::link::{Connecting, Got, HttpLink, Link, Monitor, Refusal, SocketLink, Turn};
+use super::link::{ConnectFailure, Connecting, Got, HttpLink, Link, Monitor, SocketLink, Turn};
 use super::options::Transport;
 use super::part::{Carrier, Due, Part, micros};
 use super::run::{Counts, Opened, Run};
@@ -103,13 +103,15 @@ impl Customer {
             };
             let end = match connected {
                 Ok(link) => self.listen(link, attempt).await,
-                Err(Refusal::Temporary) => {
+                Err(ConnectFailure::Temporary) => {
                     attempt += 1;
                     self.run.pause(wait).await;
                     wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
                     continue;
                 }
-                Err(Refusal::Over | Refusal::Denied) => return self.broken("a connection was refused"),
+                Err(ConnectFailure::Over | ConnectFailure::Denied) => {
+                    return self.broken("a connection was refused");
+                }
             };
             wait = LOAD_RECONNECT_WAIT;
             self.part.disconnected();
@@ -146,7 +148,7 @@ impl Customer {
         self.part.talk().broken.store(true, Ordering::Relaxed);
     }
 
-    async fn reconnect(&mut self, attempt: usize) -> Result<Link, Refusal> {
+    async fn reconnect(&mut self, attempt: usize) -> Result<Link, ConnectFailure> {
         let began = self.run.now();
         let link = self.connect(attempt, false).await?;
         self.monitor.connected(began);
@@ -160,7 +162,7 @@ impl Customer {
         let number = self.number;
         let from = self.part.last_seq;
         Box::pin(async move {
-            let Some(session) = run.talks[number].session.get() else { return Err(Refusal::Over) };
+            let Some(session) = run.talks[number].session.get() else { return Err(ConnectFailure::Over) };
             let base = run.url(&run.options.urls, number, attempt);
             let transport = run.options.transport.of(number);
             if transport == Transport::Ws {
@@ -169,7 +171,7 @@ impl Customer {
                 return Ok(Link::Socket(Box::new(socket)));
             }
             if is_second && !HttpLink::takes_over(&run, (base, &session.id, &session.token)).await {
-                return Err(Refusal::Temporary);
+                return Err(ConnectFailure::Temporary);
             }
             let is_polled = transport == Transport::Poll;
             Ok(Link::Http(HttpLink::open(&run, (base, &session.id, &session.token), is_polled, from)))

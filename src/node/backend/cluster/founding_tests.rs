@@ -11,7 +11,8 @@ use holdfast_core::shard::generation;
 use holdfast_outbound::decisions::Location;
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
@@ -401,7 +402,7 @@ impl BlockingStore {
 }
 
 impl Rows for BlockingStore {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.rows.admits()
     }
 

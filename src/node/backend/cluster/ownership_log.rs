@@ -43,7 +43,7 @@ impl OwnershipLog for RaftOwnershipLog {
                 Ok(answer) => Ok(answer),
                 // A rejected command leaves the map unchanged. A rejected join is an error, so that the node
                 // retries.
-                Err(ProposeError::Refused(_)) if !joins => Ok(Answer::Unchanged),
+                Err(ProposeError::Rejected(_)) if !joins => Ok(Answer::Unchanged),
                 Err(error) => Err(ProposalUnknown(error.to_string())),
             }
         })

@@ -13,7 +13,7 @@ use holdfast_api::{ApiState, Relay, answer_relayed};
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{
-    Handler, LinkState, Links, NotSent, PeerId, Push, Refused, Subscription, TunnelHandler,
+    CallRejection, Handler, LinkState, Links, NotSent, PeerId, Push, Subscription, TunnelHandler,
 };
 use holdfast_core::shard::router::PeerServer;
 use holdfast_core::shard::router::edge::EdgeFeed;
@@ -228,12 +228,12 @@ impl Served {
     }
 }
 
-fn refused() -> Refused {
-    Refused { code: NOT_SERVED, body: Bytes::new() }
+fn refused() -> CallRejection {
+    CallRejection { code: NOT_SERVED, body: Bytes::new() }
 }
 
 impl Handler for Served {
-    fn call(&self, from: PeerId, number: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, Refused>> {
+    fn call(&self, from: PeerId, number: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
             let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
             if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {

@@ -154,7 +154,7 @@ impl Prober {
     async fn probe(&self, node: String, zone: String) -> Option<(String, Duration)> {
         let sent = self.runtime.monotonic();
         match self.links.call(&node, PING, Bytes::new(), PROBE_TIMEOUT).await {
-            Ok(_) | Err(CallError::Refused(_)) => {
+            Ok(_) | Err(CallError::Rejected(_)) => {
                 Some((zone, Duration::from_nanos(self.runtime.monotonic().saturating_sub(sent))))
             }
             Err(CallError::NotSent(_) | CallError::Unknown(_)) => None,

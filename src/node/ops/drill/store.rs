@@ -9,7 +9,8 @@ use bytes::Bytes;
 use holdfast_base::limits::DRILL_SILENCE_MS;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use parking_lot::Mutex;
 
@@ -107,9 +108,9 @@ impl Rows for FaultyStore {
         self.rows.is_encrypted()
     }
 
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         match self.active_fault() {
-            Some(Trouble::Full) => Some(Refused::Full),
+            Some(Trouble::Full) => Some(WriteRejection::Full),
             _ => self.rows.admits(),
         }
     }

@@ -1,7 +1,7 @@
 //! Tests the drill lock, and the faults of the store and the clock.
 
 use holdfast_store::runtime::{Real, system_clock};
-use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Refused, Rows, WriteError};
+use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows, WriteError, WriteRejection};
 
 use super::store::{FaultyStore, Trouble, end, trouble};
 use super::*;
@@ -44,7 +44,7 @@ async fn a_store_fault_applies_until_it_is_cleared() {
     assert_eq!(rows.write(batch()).await, Ok(()));
 
     trouble(runtime.as_ref(), Trouble::Full, minute);
-    assert_eq!(rows.admits(), Some(Refused::Full));
+    assert_eq!(rows.admits(), Some(WriteRejection::Full));
     assert_eq!(rows.write(batch()).await, Ok(()));
 
     trouble(runtime.as_ref(), Trouble::Slow(Duration::from_millis(30)), minute);

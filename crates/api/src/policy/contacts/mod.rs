@@ -19,7 +19,7 @@ use holdfast_conversation::contact::{
 };
 use holdfast_conversation::session::event::{Actor, Identified};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{RecordState, Refusal};
+use holdfast_conversation::session::{RecordState, Rejection};
 use holdfast_indexer::{Kind, Search};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;
@@ -415,7 +415,7 @@ pub(super) async fn notify_session(
         act: Act::Identified(Identified::new(link, Seq(0))),
     };
     match shared.router.ask(who, session, request).await {
-        Ok(_) | Err(RequestError::Refused(Refusal::Stopped)) => Ok(()),
+        Ok(_) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(()),
         Err(error) => Err(error.into()),
     }
 }

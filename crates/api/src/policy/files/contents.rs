@@ -2,7 +2,7 @@
 //! a file that would be rejected on its own.
 
 use futures_util::TryStreamExt as _;
-use holdfast_config::center::{FileRefusal, FileRules};
+use holdfast_config::center::{FileRejection, FileRules};
 use holdfast_mail::{Contents, EMAIL_BYTES};
 use holdfast_outbound::files::kind::{Detector, UNKNOWN};
 use holdfast_outbound::files::{FileCopy, Files};
@@ -42,7 +42,7 @@ pub(super) async fn check(
     Ok(())
 }
 
-fn admit_types(contents: &Contents, rules: &FileRules) -> Result<(), FileRefusal> {
+fn admit_types(contents: &Contents, rules: &FileRules) -> Result<(), FileRejection> {
     if contents.has_unread_part {
         rules.admit_type(UNKNOWN)?;
     }
@@ -50,7 +50,7 @@ fn admit_types(contents: &Contents, rules: &FileRules) -> Result<(), FileRefusal
         let mut detector = Detector::default();
         detector.push(&file.content);
         if !detector.media_types(&file.name).into_iter().any(|mime| rules.admit_type(mime).is_ok()) {
-            return Err(FileRefusal::Type);
+            return Err(FileRejection::Type);
         }
     }
     Ok(())

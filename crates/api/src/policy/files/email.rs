@@ -9,7 +9,7 @@ use futures_util::stream;
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email::CONTENT_BYTES;
 use holdfast_conversation::session::event::{EMAIL_FILES, Notice};
 use holdfast_outbound::files::{FileCopy, Upload};
@@ -219,7 +219,9 @@ impl Attached {
             Ok(receipt) => first_file(&self.shared, self.who.clone(), self.session, receipt.seq)
                 .await
                 .map(|it| it.key == key),
-            Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => Some(false),
+            Err(RequestError::Rejected(rejection)) if !matches!(rejection, Rejection::Stale { .. }) => {
+                Some(false)
+            }
             Err(_) => None,
         };
         if is_shared == Some(false) {

@@ -9,7 +9,7 @@ use holdfast_base::types::{Audience, MessageId, Seq, Time};
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::files::kind::served_as;
 use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -96,8 +96,8 @@ async fn complete(
     let request = ActRequest { by: Actor::System, id: file.id.clone(), after: None, act };
     let seq = match submit_notice(shared, file, request).await {
         Ok(receipt) => receipt.seq,
-        Err(RequestError::Refused(Refusal::Stopped)) => return Ok(()),
-        Err(RequestError::Refused(Refusal::Erased)) => {
+        Err(RequestError::Rejected(Rejection::Stopped)) => return Ok(()),
+        Err(RequestError::Rejected(Rejection::Erased)) => {
             upload.discard().await;
             return Ok(());
         }

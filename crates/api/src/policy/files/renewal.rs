@@ -3,7 +3,7 @@
 
 use holdfast_base::limits::CHANNEL_FILE_LINK;
 use holdfast_base::types::{Audience, MessageId, Time};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email::SUBJECT;
 use holdfast_conversation::session::event::{Actor, StartOnChannel};
 use holdfast_conversation::session::input::{Act, ActRequest};
@@ -60,5 +60,5 @@ pub(super) async fn send_new_link(shared: &ApiState, token: &str) -> Option<()> 
         // The row is only a shortcut.
         let _ = router.record_conversation(&created).await;
     }
-    matches!(sent, Ok(_) | Err(RequestError::Refused(Refusal::IdReused))).then_some(())
+    matches!(sent, Ok(_) | Err(RequestError::Rejected(Rejection::IdReused))).then_some(())
 }

@@ -12,7 +12,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_conversation::session::event::{Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::decisions::Decision;
 use holdfast_outbound::files::kind::{is_playable, is_shown, served_as};
 use holdfast_outbound::files::{FileCopy, Files, FilesError};
@@ -66,7 +66,7 @@ async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) 
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
     let page = match shared.sessions().page(who.clone(), session, Seq(before), 1).await {
         // There is no such event yet.
-        Err(RequestError::Refused(Refusal::Stale { .. })) => return Err(Code::NoFile.into()),
+        Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoFile.into()),
         page => page?,
     };
     let event = page.events.first().filter(|event| event.seq == seq);
@@ -321,10 +321,10 @@ pub async fn remove(
     match shared.sessions().ask(who.clone(), session, ask).await {
         Ok(_) => {}
         // A stopped conversation accepts no events, but a supervisor may still delete its files.
-        Err(RequestError::Refused(Refusal::Stopped))
+        Err(RequestError::Rejected(Rejection::Stopped))
             if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
         // An earlier request deleted the file, or recorded the deletion and then failed.
-        Err(RequestError::Refused(Refusal::NoFile))
+        Err(RequestError::Rejected(Rejection::NoFile))
             if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}
         Err(error) => return Err(error.into()),
     }
@@ -354,7 +354,7 @@ pub async fn repeat_removal(
         let act = Act::RemoveFile { file: seq };
         let request = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
         match shared.sessions().ask(who, copy.session, request).await {
-            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::NoFile)) => {}
+            Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::NoFile)) => {}
             Err(error) => return Err(error.into()),
         }
     }

@@ -10,10 +10,10 @@ use futures_util::StreamExt as _;
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
-use holdfast_config::center::{FileRefusal, Scan as Wanted};
+use holdfast_config::center::{FileRejection, Scan as Wanted};
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_conversation::session::{RecordState, UPLOAD_REPORT_EVERY};
 use holdfast_mail::Contents;
 use holdfast_outbound::files::kind::Detector;
@@ -168,7 +168,7 @@ pub(super) fn count(problem: &Problem) {
 pub(super) async fn drain_body(shared: Arc<ApiState>, mut body: BodyDataStream) {
     tokio::select! {
         () = async { while let Some(Ok(_)) = body.next().await {} } => {}
-        () = shared.runtime.sleep(Duration::from_millis(limits::REFUSED_LISTENS)) => {}
+        () = shared.runtime.sleep(Duration::from_millis(limits::REJECTED_UPLOAD_DRAIN)) => {}
     }
 }
 
@@ -222,7 +222,7 @@ async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool,
 }
 
 impl Admission {
-    pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
+    pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRejection> {
         self.rules.admit_size(bytes)?;
         if matches!(file.who.by, Actor::Party(_)) && !self.repeats {
             self.rules.admit(self.sent, self.served, bytes)?;
@@ -281,7 +281,7 @@ async fn share_upload(
             Some(false) => upload.discard().await,
             None => {}
         },
-        Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => {
+        Err(RequestError::Rejected(rejection)) if !matches!(rejection, Rejection::Stale { .. }) => {
             upload.discard().await;
         }
         // The next owner may still recover the notice. A background sweep later keeps or deletes the copy.
@@ -368,7 +368,7 @@ impl Head {
             let mut types = self.detector.media_types(&file.name).into_iter();
             self.mime = types.find(|mime| admission.rules.admit_type(mime).is_ok());
         }
-        self.mime.ok_or_else(|| FileRefusal::Type.into())
+        self.mime.ok_or_else(|| FileRejection::Type.into())
     }
 }
 
@@ -457,9 +457,9 @@ pub(super) async fn submit_notice(
     loop {
         let submitted = shared.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
         let pause = match &submitted {
-            Err(RequestError::Refused(Refusal::TooFast { retry_ms }) | RequestError::Busy { retry_ms }) => {
-                *retry_ms
-            }
+            Err(
+                RequestError::Rejected(Rejection::TooFast { retry_ms }) | RequestError::Busy { retry_ms },
+            ) => *retry_ms,
             Err(RequestError::Unknown | RequestError::Closing) => limits::REPEAT_AFTER,
             _ => return submitted,
         };

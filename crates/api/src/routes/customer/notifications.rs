@@ -10,7 +10,7 @@ use holdfast_conversation::session::event::{
     Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{PUSH_RECIPIENT, Refusal};
+use holdfast_conversation::session::{PUSH_RECIPIENT, Rejection};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::push::{PushRegistration, ResumeLink};
 use holdfast_outbound::json::responses::Entered;
@@ -223,7 +223,7 @@ async fn remove(
     let removal = RemoveDeliveryTarget { kind, id: None, device, why: TargetRemoval::Requested };
     match ask(shared, session, party, Act::RemoveDeliveryTarget(removal)).await {
         // A conversation that has ended notifies nobody.
-        Ok(()) | Err(RequestError::Refused(Refusal::Stopped)) => Ok(StatusCode::NO_CONTENT),
+        Ok(()) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(StatusCode::NO_CONTENT),
         Err(error) => Err(error.into()),
     }
 }

@@ -2,7 +2,7 @@
 
 use axum::http::StatusCode;
 use holdfast_base::types::{Audience, MessageId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email::{
     RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_ID,
 };
@@ -79,7 +79,7 @@ async fn rate(
         let request = ActRequest { by: Actor::Party(party), id: MessageId(id.to_owned()), after: None, act };
         match shared.sessions().ask(customer(party), session, request).await {
             Ok(_) => {}
-            Err(RequestError::Refused(Refusal::IdReused | Refusal::Stopped | Refusal::NoSession)) => {
+            Err(RequestError::Rejected(Rejection::IdReused | Rejection::Stopped | Rejection::NoSession)) => {
                 return Err(Code::SessionClosed.into());
             }
             Err(error) => return Err(error.into()),

@@ -12,7 +12,7 @@ use holdfast_config::center::{Center, Service, meant};
 use holdfast_conversation::contact::signed;
 use holdfast_conversation::session::event::{Actor, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Entered;
@@ -63,7 +63,7 @@ async fn create(
     let mut claims = claims.filter(|claims| !claims.is_empty());
     if let Some(claims) = claims.take_if(|_| service.identity_claims == Some(true)) {
         if data.keys().any(|key| signed::is_key(key)) {
-            return Err(Refusal::WrongNamespace.into());
+            return Err(Rejection::WrongNamespace.into());
         }
         data.extend(claims);
         id = MessageId(format!("{}{}", signed::ID_PREFIX, id.0));
@@ -136,8 +136,8 @@ pub async fn begin(
 fn create_error(error: RequestError) -> Problem {
     match error {
         // The key belongs to a session that another request created, in whatever state it is now.
-        RequestError::Refused(
-            Refusal::IdReused | Refusal::AlreadyCreated | Refusal::Closed | Refusal::Stopped,
+        RequestError::Rejected(
+            Rejection::IdReused | Rejection::AlreadyCreated | Rejection::Closed | Rejection::Stopped,
         ) => Code::CreationKeyReused.into(),
         other => other.into(),
     }

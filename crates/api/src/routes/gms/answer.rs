@@ -47,15 +47,15 @@ pub struct Fault {
 
 impl Answer {
     /// An error response. If a permanent error prevented the chat from starting, `chat_ended` is set.
-    pub fn refused(self, problem: &Problem) -> Self {
-        let answer = self.refused_in_chat(problem);
+    pub fn rejected(self, problem: &Problem) -> Self {
+        let answer = self.rejected_in_chat(problem);
         let never_started = answer.status_code == 2 && answer.chat_id.is_empty();
         Self { chat_ended: answer.chat_ended || never_started, ..answer }
     }
 
-    /// An error response for an existing chat. Unlike in `refused`, an empty `chat_id` does not mean that the
-    /// chat failed to start.
-    pub fn refused_in_chat(self, problem: &Problem) -> Self {
+    /// An error response for an existing chat. Unlike in `rejected`, an empty `chat_id` does not mean that
+    /// the chat failed to start.
+    pub fn rejected_in_chat(self, problem: &Problem) -> Self {
         let code = code(problem);
         let status_code = if is_temporary(problem) { 1 } else { 2 };
         let chat_ended = matches!(
@@ -126,7 +126,7 @@ mod tests {
     fn an_error_reports_whether_to_retry_and_whether_the_chat_has_ended() {
         let of = |code: Code| {
             let running = Answer { chat_id: "c".into(), ..Answer::default() };
-            let answer = running.refused(&code.into());
+            let answer = running.rejected(&code.into());
             (answer.status_code, answer.chat_ended, answer.errors[0].code)
         };
         assert_eq!(of(Code::Unknown), (1, false, 503));
@@ -134,7 +134,7 @@ mod tests {
         assert_eq!(of(Code::TokenInvalid), (2, true, 404));
         assert_eq!(of(Code::SessionClosed), (2, true, 249));
         assert_eq!(of(Code::Malformed), (2, false, 249));
-        let answer = Answer::default().refused(&Code::NoService.into());
+        let answer = Answer::default().rejected(&Code::NoService.into());
         assert_eq!((answer.status_code, answer.chat_ended, answer.errors[0].code), (2, true, 306));
     }
 }

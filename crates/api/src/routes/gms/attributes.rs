@@ -42,7 +42,7 @@ fn related(attributes: &Value) -> Option<u64> {
 /// Interprets `text` as an answer to the question at position `index`.
 async fn answer(shared: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
     let page = match shared.sessions().page(chat.who(), chat.session, position::seen(index), 1).await {
-        Err(RequestError::Refused(_)) => return Ok(None),
+        Err(RequestError::Rejected(_)) => return Ok(None),
         page => page?,
     };
     let asked = page.events.first().filter(|event| position::index(event.seq) == index);

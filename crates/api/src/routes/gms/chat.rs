@@ -7,7 +7,7 @@ use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{PartyId, Seq, SessionId};
 use holdfast_conversation::session::Phase;
 use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::gms;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};
@@ -84,7 +84,7 @@ impl Chat {
         let (mut page, from) = match self.page(shared, position::seen(from)).await {
             // The conversation was restored from a backup, and the client's position is beyond the last
             // event. Send the whole transcript again, with the same positions.
-            Err(RequestError::Refused(Refusal::Rewound)) => (self.page(shared, Seq(0)).await?, 1),
+            Err(RequestError::Rejected(Rejection::Rewound)) => (self.page(shared, Seq(0)).await?, 1),
             page => (page?, from),
         };
         let (mut messages, mut next) = events::shown(&page, self.party, from, shared.runtime.now());

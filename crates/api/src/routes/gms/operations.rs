@@ -10,7 +10,7 @@ use holdfast_config::center::flow::survey;
 use holdfast_config::center::{Center, Repeats, Service, meant};
 use holdfast_conversation::session::event::{Actor, AfterLeave, Notice, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use serde_json::{Value, json};
@@ -299,7 +299,7 @@ async fn write_once(
         for attempt in 0..MAX_DERIVED_IDS {
             match ask(shared, chat, derived_id(place, &content, attempt), &act).await {
                 // The id belongs to a different text with the same short hash.
-                Err(RequestError::Refused(Refusal::IdReused)) => {}
+                Err(RequestError::Rejected(Rejection::IdReused)) => {}
                 // The stored message is too old for this request to be a retry. Treat the request as a new
                 // message from a client whose position never advances.
                 Ok(receipt)

@@ -8,7 +8,7 @@
 use axum::body::{Body, Bytes};
 use axum::http::HeaderMap;
 use holdfast_base::limits::WIRE_BYTES;
-use holdfast_config::center::FileRefusal;
+use holdfast_config::center::FileRejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 
@@ -86,7 +86,7 @@ fn is_final(problem: &Problem, has_upstream: bool) -> bool {
 
 async fn buffer_upload(reader: Reader) -> Result<Bytes, Problem> {
     let whole = reader.finish(BUFFERED_UPLOAD_BYTES, &BUFFERED_UPLOADS).await?;
-    whole.ok_or_else(|| FileRefusal::TooLarge { limit: BUFFERED_UPLOAD_BYTES as u64 }.into())
+    whole.ok_or_else(|| FileRejection::TooLarge { limit: BUFFERED_UPLOAD_BYTES as u64 }.into())
 }
 
 async fn parse(headers: &HeaderMap, bytes: Bytes) -> Result<(Form, Payload), Problem> {

@@ -27,7 +27,7 @@ pub async fn register(shared: &ApiState, chat: &Chat, form: &Form) -> Result<(),
     match notifications::ask(shared, chat.session, chat.party, Act::AddDeliveryTarget(Box::new(target))).await
     {
         // The flow may have closed the chat already.
-        Ok(()) | Err(RequestError::Refused(_)) => Ok(()),
+        Ok(()) | Err(RequestError::Rejected(_)) => Ok(()),
         Err(error) => Err(error.into()),
     }
 }

@@ -163,7 +163,7 @@ async fn answer_here(
     if let Route::Create(service) = route {
         let begun = in_time(shared, operations::begin(shared, service, form, address, key)).await;
         let answer = begun.map(|(_, answer)| answer);
-        return answer.unwrap_or_else(|problem| Answer::default().refused(&problem)).into_response();
+        return answer.unwrap_or_else(|problem| Answer::default().rejected(&problem)).into_response();
     }
     in_chat(shared, route, form, &key, &parts.headers, body).await
 }
@@ -181,7 +181,7 @@ fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
         ..Answer::default()
     };
     let is_new = matches!(route, Route::Create(_));
-    if is_new { known.refused(problem) } else { known.refused_in_chat(problem) }.into_response()
+    if is_new { known.rejected(problem) } else { known.rejected_in_chat(problem) }.into_response()
 }
 
 /// Whether a request belongs to the upstream server. A new conversation is assigned at random to Holdfast or
@@ -203,12 +203,12 @@ async fn in_chat(
 ) -> Response {
     let chat = match Chat::open(shared, form.get("secureKey")) {
         Ok(chat) => chat,
-        Err(problem) => return Answer::default().refused(&problem).into_response(),
+        Err(problem) => return Answer::default().rejected(&problem).into_response(),
     };
     let done = dispatch(shared, &chat, route, form, key, headers, body).await;
     done.unwrap_or_else(|problem| {
         let from = form.position().and_then(|place| u64::try_from(place).ok()).unwrap_or(1);
-        chat.answer(from).refused(&problem).into_response()
+        chat.answer(from).rejected(&problem).into_response()
     })
 }
 

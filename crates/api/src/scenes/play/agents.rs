@@ -1,7 +1,7 @@
 //! The lines of a scene in which an agent acts. Agents always have free capacity.
 
 use holdfast_base::types::{AgentId, ConsultMode, Invitation, Purpose, ReservationId, Terms, WorkbinId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{
     Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, Target,
 };
@@ -47,7 +47,7 @@ impl Play<'_> {
         let request = self.request(by.clone(), act.clone());
         let mut presence = holdfast_conversation::session::Presence::opened(self.now);
         let decided = self.session.decide(&mut presence, &request, &self.rules(), self.now);
-        if !matches!(decided, Err(Refusal::NeedsCapacity(_))) {
+        if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return act;
         }
         act.with_capacity(Some(PullReservation {

@@ -229,7 +229,7 @@ impl<'a> Play<'a> {
         let mut presence = std::mem::replace(&mut self.presence, Presence::opened(self.now));
         let decided = self.session.decide(&mut presence, input, &self.rules(), self.now);
         self.presence = presence;
-        let decision = decided.map_err(|refusal| refusal.to_string())?;
+        let decision = decided.map_err(|rejection| rejection.to_string())?;
         let at = self.now.since(self.began);
         for failure in &decision.template_failures {
             let error = format!("{}: {}", failure.template, failure.error);

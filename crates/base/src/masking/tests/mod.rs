@@ -218,10 +218,10 @@ fn custom_patterns_replace_or_exempt_matches_and_are_validated() {
     assert_eq!(masked.text, "[customer number] has order 4111111111111111 and card ************4444");
     let names: Vec<&str> = masked.hits.iter().map(|rule| masks.name(*rule)).collect();
     assert_eq!(names, ["customer", "card"]);
-    let refused = |pattern: &str| own(pattern, None, false).check();
-    assert!(refused("(").unwrap_err().to_string().contains("unclosed"));
-    assert!(refused("a*").unwrap_err().to_string().contains("empty string"));
-    assert!(refused(r"\w{5000}").unwrap_err().to_string().contains("large"));
+    let rejected = |pattern: &str| own(pattern, None, false).check();
+    assert!(rejected("(").unwrap_err().to_string().contains("unclosed"));
+    assert!(rejected("a*").unwrap_err().to_string().contains("empty string"));
+    assert!(rejected(r"\w{5000}").unwrap_err().to_string().contains("large"));
 }
 
 #[test]

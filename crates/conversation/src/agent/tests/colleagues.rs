@@ -11,7 +11,7 @@ use crate::agent::event::{Pull, Stage};
 use crate::session::event::{self, Consult, ConsultTarget, PullReservation, Target};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::{Play as SessionPlay, Start};
-use crate::session::{Decision, Effect, Refusal};
+use crate::session::{Decision, Effect, Rejection};
 
 const AGENTS: [&str; 2] = ["eve", "adam"];
 
@@ -111,7 +111,7 @@ impl World {
         assert!(self.journals.iter().all(|journal| journal.day.load().total() <= 1), "over capacity");
     }
 
-    fn preview(&self, input: &Input) -> Result<Decision, Refusal> {
+    fn preview(&self, input: &Input) -> Result<Decision, Rejection> {
         let play = &self.session;
         play.session.decide(&mut play.presence.clone(), input, &play.rules(), play.now)
     }
@@ -133,7 +133,7 @@ impl World {
         self.requests += 1;
         let id = MessageId(format!("request-{}", self.requests));
         let request = ActRequest { by: self.session.by(AGENTS[agent]), id: id.clone(), after: None, act };
-        let Err(Refusal::NeedsCapacity(demand)) = self.preview(&Input::Request(request.clone())) else {
+        let Err(Rejection::NeedsCapacity(demand)) = self.preview(&Input::Request(request.clone())) else {
             return self.deliver(Message::Request(request));
         };
         let session = self.session.session.id();

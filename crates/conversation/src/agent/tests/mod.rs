@@ -70,7 +70,7 @@ impl Play {
     fn put(&mut self, input: &AgentInput) -> String {
         let decision = match self.day.decide(&mut self.presence, input, &self.center, self.now) {
             Ok(decision) => decision,
-            Err(refusal) => return format!("refused: {refusal:?}"),
+            Err(rejection) => return format!("refused: {rejection:?}"),
         };
         let mut text = String::new();
         for draft in decision.drafts {

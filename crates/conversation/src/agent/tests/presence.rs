@@ -175,10 +175,10 @@ fn a_clock_that_is_behind_is_clamped_to_the_last_event() {
 #[test]
 fn invalid_device_names_and_too_many_devices_are_rejected() {
     let mut play = Play::opened();
-    let refused =
+    let rejected =
         "refused: Malformed { field: \"device\", wants: \"must be one line of 1 to 64 characters\" }";
     for device in ["", "a\nb", &"x".repeat(65)] {
-        assert_eq!(play.sign_in(device, 1), refused);
+        assert_eq!(play.sign_in(device, 1), rejected);
     }
     for device in 0..holdfast_base::limits::AGENT_DEVICES_MAX {
         play.sign_in(&format!("device {device}"), 1);

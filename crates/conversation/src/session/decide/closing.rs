@@ -5,16 +5,16 @@ use holdfast_base::types::{Seq, Time};
 use super::{Caller, Rank};
 use crate::session::event::{Actor, AfterLeave, CloseReason, Correction, EventKind};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Refusal, Session};
+use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Rejection, Session};
 
 impl Session {
     /// Rejects a close that would drop unfinished work. `after` is the last event that its author has seen.
-    pub(super) fn check_may_close(&self, after: Option<Seq>) -> Result<(), Refusal> {
+    pub(super) fn check_may_close(&self, after: Option<Seq>) -> Result<(), Rejection> {
         let running = self.open_action().filter(|open| open.stage == ActionStage::Started);
         if self.awaits_approval() || running.is_some_and(|open| open.proposal.effect.is_write()) {
-            Err(Refusal::ActionOpen)
+            Err(Rejection::ActionOpen)
         } else if after.is_some_and(|after| self.park.customer_wrote > after) {
-            Err(Refusal::UnreadMessages)
+            Err(Rejection::UnreadMessages)
         } else {
             Ok(())
         }
@@ -27,7 +27,7 @@ impl Session {
         decision: Decision,
         presence: &Presence,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let closes = |draft: &Draft| {
             matches!(
                 draft.what,
@@ -41,7 +41,7 @@ impl Session {
         if is_staff && (is_merge || decision.drafts.iter().any(closes)) {
             self.check_may_close(request.after)?;
             if presence.has_upload(now) {
-                return Err(Refusal::UploadRunning);
+                return Err(Rejection::UploadRunning);
             }
         }
         Ok(decision)
@@ -73,7 +73,7 @@ impl Session {
         (caller, request): (&Caller<'_>, &ActRequest),
         presence: &mut Presence,
         now: Time,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if caller.rank == Rank::Customer {
             return Ok(());
         }

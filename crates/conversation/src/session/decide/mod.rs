@@ -31,7 +31,7 @@ use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
 use crate::session::{
-    Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Session,
+    Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Rejection, Session,
     TemplateFailure,
 };
 
@@ -80,7 +80,7 @@ impl Session {
         input: &Input,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         self.decide_after(std::iter::empty(), presence, input, rules, now)
     }
 
@@ -95,7 +95,7 @@ impl Session {
         input: &Input,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let now = now.max(self.last_at);
         match input {
             Input::Request(request) => {
@@ -113,7 +113,7 @@ impl Session {
         earlier: &Earlier<'_>,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if self.changes_nothing(request) {
             return Ok(Decision::default());
         }
@@ -132,7 +132,7 @@ impl Session {
                 !is_signed && signed::is_key(key) || !may_link && email::is_continuation_key(key)
             };
             if init.data.keys().any(is_denied) {
-                return Err(Refusal::WrongNamespace);
+                return Err(Rejection::WrongNamespace);
             }
             builder.create(&request.by, init, customer.as_deref(), text.as_deref())?;
             builder.finish()
@@ -239,7 +239,7 @@ impl Session {
         act: &Act,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Option<Result<Decision, Refusal>> {
+    ) -> Option<Result<Decision, Rejection>> {
         Some(match act {
             Act::Send { text, rich, audience, reply_to } => {
                 self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), *audience, rules, now)
@@ -269,7 +269,7 @@ impl Session {
         unreached: Option<(PartyId, Seq)>,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if let Some(decided) = self.decide_directly(caller, &request.act, rules, now) {
             #[cfg(feature = "next")]
             let decided = decided.map(next::append_unknown_event);
@@ -342,9 +342,9 @@ impl Session {
         Ok(builder.finish())
     }
 
-    fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Refusal> {
+    fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Rejection> {
         if self.phase == Phase::NotCreated {
-            return Err(Refusal::NoSession);
+            return Err(Rejection::NoSession);
         }
         match by {
             Actor::Party(party) => {
@@ -367,11 +367,11 @@ impl Session {
     }
 
     /// The error for a party that is not in the session.
-    const fn absent_error(&self, party: PartyId) -> Refusal {
+    const fn absent_error(&self, party: PartyId) -> Rejection {
         match self.phase {
-            Phase::Stopped => Refusal::Stopped,
-            Phase::Offline if party.0 < self.next_party => Refusal::Closed,
-            Phase::NotCreated | Phase::Online | Phase::Offline => Refusal::NotInSession,
+            Phase::Stopped => Rejection::Stopped,
+            Phase::Offline if party.0 < self.next_party => Rejection::Closed,
+            Phase::NotCreated | Phase::Online | Phase::Offline => Rejection::NotInSession,
         }
     }
 
@@ -381,14 +381,14 @@ impl Session {
         caller: &Caller<'_>,
         act: &Act,
         rules: &DecisionContext<'_>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         match self.phase {
-            Phase::Stopped => Err(self.refusal_after_close(act)),
-            Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
+            Phase::Stopped => Err(self.rejection_after_close(act)),
+            Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Rejection::Closed),
             Phase::Offline => match act.properties().after_close {
                 AfterClose::Allowed => Ok(()),
                 AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
-                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.refusal_after_close(act)),
+                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.rejection_after_close(act)),
             },
             Phase::NotCreated | Phase::Online => Ok(()),
         }

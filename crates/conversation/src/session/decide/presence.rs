@@ -9,7 +9,7 @@ use holdfast_config::center::Rate;
 
 use crate::session::event::{Actor, EventKind};
 use crate::session::properties::RateBucket;
-use crate::session::{Decision, Refusal, Session};
+use crate::session::{Decision, Rejection, Session};
 
 /// The end of a connection that is open.
 pub(super) const STILL_CONNECTED: Time = Time(u64::MAX);
@@ -215,7 +215,7 @@ impl Presence {
         rate: Rate,
         now: Time,
         bucket: RateBucket,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if rate.events_per_second == 0 || rate.burst == 0 {
             return Ok(());
         }
@@ -229,7 +229,7 @@ impl Presence {
         let after = micros.max(*full).saturating_add(cost);
         let over = after.saturating_sub(micros).saturating_sub(cost.saturating_mul(u64::from(rate.burst)));
         if over > 0 {
-            return Err(Refusal::TooFast { retry_ms: over.div_ceil(1_000) });
+            return Err(Rejection::TooFast { retry_ms: over.div_ceil(1_000) });
         }
         *full = after;
         Ok(())

@@ -12,9 +12,9 @@ use super::{Text, TextField};
 use crate::session::content::Rich;
 use crate::session::event::{Actor, ChannelEventKind, Correction, Event, EventKind, HtmlOmitted, Notice};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Draft, Refusal, Session, email, waiting};
+use crate::session::{Draft, Rejection, Session, email, waiting};
 
-const WOULD_BE_MASKED: Refusal = Refusal::Malformed {
+const WOULD_BE_MASKED: Rejection = Rejection::Malformed {
     field: "text",
     wants: "has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking \
             exception",
@@ -96,7 +96,7 @@ impl Session {
         written: &Act,
         masked: &ActRequest,
         drafts: &[Draft],
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let is_ours = !matches!(masked.by, Actor::Party(party) if !self.is_of_staff(party));
         let is_sent = |draft: &Draft| {
             matches!(draft.what, EventKind::Message { .. } | EventKind::Notice(_))

@@ -12,7 +12,7 @@ use crate::session::event::{
     AfterSending, CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
     ChannelEventKind, ChannelMessage, DeliveryTarget, EMAIL_FILES, Envelope, StartOnChannel, WholeEmail,
 };
-use crate::session::{Refusal, email};
+use crate::session::{Rejection, email};
 
 impl ChannelEvent {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
@@ -88,13 +88,13 @@ impl WholeEmail {
 }
 
 impl Sizes {
-    pub(super) fn delivery_target(&self, target: &DeliveryTarget) -> Result<(), Refusal> {
+    pub(super) fn delivery_target(&self, target: &DeliveryTarget) -> Result<(), Rejection> {
         target.device.iter().try_for_each(|device| self.name("device", device, limits::NICK_CHARS))?;
         self.name("name", &target.name, limits::NAME_CHARS)?;
         self.opaque("address", &target.address, &target.details)
     }
 
-    pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Refusal> {
+    pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Rejection> {
         event.init.iter().try_for_each(|init| self.session_init(init))?;
         event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
         self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES)?;
@@ -122,14 +122,14 @@ impl Sizes {
         }
     }
 
-    pub(super) fn start_on_channel(&self, start: &StartOnChannel) -> Result<(), Refusal> {
+    pub(super) fn start_on_channel(&self, start: &StartOnChannel) -> Result<(), Rejection> {
         self.session_init(&start.init)?;
         self.name("nick", &start.nick, limits::NICK_CHARS)?;
         self.text("text", &start.text)?;
         start.rich.iter().try_for_each(|rich| self.rich(rich))
     }
 
-    pub(super) fn email(&self, email: &WholeEmail) -> Result<(), Refusal> {
+    pub(super) fn email(&self, email: &WholeEmail) -> Result<(), Rejection> {
         let Envelope { cc, bcc, signature, .. } = &email.envelope;
         self.at_most("cc", cc.len() + bcc.len(), CHANNEL_OPAQUE_BYTES)?;
         self.at_most("signature", signature.len(), limits::TEXT_BYTES)?;
@@ -142,7 +142,7 @@ impl Sizes {
         email.files.iter().try_for_each(|file| self.notice(file))
     }
 
-    fn channel_message(&self, message: &ChannelMessage) -> Result<(), Refusal> {
+    fn channel_message(&self, message: &ChannelMessage) -> Result<(), Rejection> {
         self.at_most("text", message.text.len(), CHANNEL_TEXT_BYTES)?;
         self.at_most("files", message.files.len(), CHANNEL_FILES)?;
         message.files.iter().try_for_each(|file| {
@@ -157,7 +157,7 @@ impl Sizes {
         field: &'static str,
         value: &str,
         details: &BTreeMap<String, String>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.at_most(field, value.len(), CHANNEL_OPAQUE_BYTES)?;
         let bytes = details.iter().map(|(key, value)| key.len() + value.len()).sum();
         self.at_most(field, bytes, CHANNEL_OPAQUE_BYTES)

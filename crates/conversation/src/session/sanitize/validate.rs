@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 
-use crate::session::Refusal;
+use crate::session::Rejection;
 use crate::session::content::Rich;
 use crate::session::event::{
     ActionCommand, Actor, Consult, Correction, Notice, Park, SessionInit, TAGS_MAX, TagChange,
@@ -27,8 +27,8 @@ impl Act {
     /// Checks sizes only, without reading the content, so that it can run before anything that does.
     ///
     /// # Errors
-    /// [`Refusal::TooLarge`], with the field and its limit.
-    pub fn check_size(&self) -> Result<(), Refusal> {
+    /// [`Rejection::TooLarge`], with the field and its limit.
+    pub fn check_size(&self) -> Result<(), Rejection> {
         Sizes { slack: 1 }.act(self)
     }
 
@@ -41,8 +41,8 @@ impl Act {
 /// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
 /// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
 #[expect(clippy::wildcard_enum_match_arm, reason = "any other oversized act is rejected")]
-pub(crate) fn bounded(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
-    let Err(refusal) = request.act.check_size() else { return Ok(Cow::Borrowed(request)) };
+pub(crate) fn bounded(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Rejection> {
+    let Err(rejection) = request.act.check_size() else { return Ok(Cow::Borrowed(request)) };
     let act = match &request.act {
         Act::Turn { party, seq, .. } if request.by == Actor::System => {
             Act::Turn { party: *party, seq: *seq, acts: Vec::new(), done: Some("failed".into()) }
@@ -54,7 +54,7 @@ pub(crate) fn bounded(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Refus
             let keep = [shared, other].into_iter().filter(fits).flatten().collect();
             Act::Answer { seq: *seq, result: result.clone(), keep }
         }
-        _ => return Err(refusal),
+        _ => return Err(rejection),
     };
     Ok(Cow::Owned(ActRequest { by: request.by.clone(), id: request.id.clone(), after: request.after, act }))
 }
@@ -65,7 +65,7 @@ pub(super) struct Sizes {
 }
 
 impl Sizes {
-    fn act(&self, act: &Act) -> Result<(), Refusal> {
+    fn act(&self, act: &Act) -> Result<(), Rejection> {
         act.email().iter().try_for_each(|(_, email)| self.email(email))?;
         match act {
             Act::Create { init, customer, text } => {
@@ -138,14 +138,14 @@ impl Sizes {
         }
     }
 
-    pub(super) fn session_init(&self, init: &SessionInit) -> Result<(), Refusal> {
+    pub(super) fn session_init(&self, init: &SessionInit) -> Result<(), Rejection> {
         self.at_most("contact", init.contact.len(), limits::CONTACT_KEYS)?;
         init.contact.keys().try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
         self.at_most("contact", measure(init.contact.iter()).1, limits::CONTACT_BYTES)?;
         self.data(&init.data)
     }
 
-    pub(super) fn notice(&self, notice: &Notice) -> Result<(), Refusal> {
+    pub(super) fn notice(&self, notice: &Notice) -> Result<(), Rejection> {
         match notice {
             Notice::Url(url) => self.at_most("url", url.len(), limits::URL_BYTES),
             Notice::Custom { name, data } => {
@@ -161,13 +161,13 @@ impl Sizes {
         }
     }
 
-    pub(super) fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Refusal> {
+    pub(super) fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Rejection> {
         self.at_most("data", set.len(), limits::DATA_KEYS)?;
         set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
         self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)
     }
 
-    fn bot_act(&self, act: &BotAct) -> Result<(), Refusal> {
+    fn bot_act(&self, act: &BotAct) -> Result<(), Rejection> {
         match act {
             BotAct::Say(text) => self.text("say", text),
             BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
@@ -177,70 +177,70 @@ impl Sizes {
         }
     }
 
-    fn action(&self, field: &'static str, texts: &[&String]) -> Result<(), Refusal> {
+    fn action(&self, field: &'static str, texts: &[&String]) -> Result<(), Rejection> {
         self.at_most(field, texts.iter().map(|text| text.len()).sum(), ACTION_INPUT_BYTES_MAX)
     }
 
-    pub(super) fn tags(&self, change: &TagChange) -> Result<(), Refusal> {
+    pub(super) fn tags(&self, change: &TagChange) -> Result<(), Rejection> {
         self.at_most("tags", change.add.len().max(change.remove.len()), TAGS_MAX)?;
         change.add.iter().chain(&change.remove).try_for_each(|tag| self.name("tag", tag, limits::NAME_CHARS))
     }
 
-    pub(super) fn rich(&self, rich: &Rich) -> Result<(), Refusal> {
+    pub(super) fn rich(&self, rich: &Rich) -> Result<(), Rejection> {
         let mut bytes = 0;
         rich.clone().texts(|text| bytes += text.len());
         self.at_most(if rich.answer().is_some() { "answer" } else { "content" }, bytes, limits::CONTENT_BYTES)
     }
 
-    pub(super) fn text(&self, field: &'static str, text: &str) -> Result<(), Refusal> {
+    pub(super) fn text(&self, field: &'static str, text: &str) -> Result<(), Rejection> {
         self.at_most(field, text.len(), limits::TEXT_BYTES)
     }
 
-    pub(super) fn name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
+    pub(super) fn name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Rejection> {
         self.at_most(field, name.chars().take(chars * self.slack + 1).count(), chars)
     }
 
-    pub(super) fn at_most(&self, field: &'static str, actual: usize, limit: usize) -> Result<(), Refusal> {
+    pub(super) fn at_most(&self, field: &'static str, actual: usize, limit: usize) -> Result<(), Rejection> {
         size(field, actual.div_ceil(self.slack), limit)
     }
 }
 
 /// Validates a message or note.
-pub(crate) fn text(field: &'static str, text: &str) -> Result<(), Refusal> {
+pub(crate) fn text(field: &'static str, text: &str) -> Result<(), Rejection> {
     size(field, text.len(), limits::TEXT_BYTES)?;
     if text.is_empty() {
-        return Err(Refusal::Malformed { field, wants: EMPTY });
+        return Err(Rejection::Malformed { field, wants: EMPTY });
     }
     no_controls(field, text)
 }
 
 /// Validates a typing preview, which may be empty.
-pub(crate) fn preview(preview: &str) -> Result<(), Refusal> {
+pub(crate) fn preview(preview: &str) -> Result<(), Rejection> {
     if preview.is_empty() { Ok(()) } else { text("preview", preview) }
 }
 
-pub(crate) fn nick(nick: &str) -> Result<(), Refusal> {
+pub(crate) fn nick(nick: &str) -> Result<(), Rejection> {
     name("nick", nick, limits::NICK_CHARS)
 }
 
 /// Validates a single-line name of at most `chars` characters.
-pub(crate) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
+pub(crate) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), Rejection> {
     // A character has at most 4 bytes, so huge inputs are rejected without counting.
     if name.len() > chars * 4 || name.chars().count() > chars {
-        return Err(Refusal::TooLarge { field, limit: chars as u64 });
+        return Err(Rejection::TooLarge { field, limit: chars as u64 });
     }
     let wants = if name.is_empty() { EMPTY } else { CONTROLS };
     let fits = !name.is_empty() && !name.chars().any(char::is_control);
-    if fits { Ok(()) } else { Err(Refusal::Malformed { field, wants }) }
+    if fits { Ok(()) } else { Err(Rejection::Malformed { field, wants }) }
 }
 
-pub(crate) fn notice(notice: &Notice) -> Result<(), Refusal> {
+pub(crate) fn notice(notice: &Notice) -> Result<(), Rejection> {
     match notice {
         Notice::Url(url) => {
             size("url", url.len(), limits::URL_BYTES)?;
             let web = url.starts_with("https://") || url.starts_with("http://");
             if !web || url.chars().any(|c| c.is_control() || c.is_whitespace()) {
-                return Err(Refusal::Malformed {
+                return Err(Rejection::Malformed {
                     field: "url",
                     wants: "must start with https:// or http:// and contain no spaces",
                 });
@@ -267,7 +267,7 @@ pub(crate) fn data(
     old: &BTreeMap<String, String>,
     set: &BTreeMap<String, String>,
     remove: &[String],
-) -> Result<(), Refusal> {
+) -> Result<(), Rejection> {
     size("data", remove.len(), limits::DATA_KEYS)?;
     for (key, value) in set {
         size("data key", key.len(), limits::DATA_KEY_BYTES)?;
@@ -282,7 +282,7 @@ pub(crate) fn data(
 }
 
 /// Validates contact attributes.
-pub(crate) fn contact(contact: &BTreeMap<String, String>) -> Result<(), Refusal> {
+pub(crate) fn contact(contact: &BTreeMap<String, String>) -> Result<(), Rejection> {
     for (key, value) in contact {
         name("contact key", key, limits::DATA_KEY_BYTES)?;
         no_controls("contact", value)?;
@@ -296,12 +296,12 @@ fn measure<'a>(pairs: impl Iterator<Item = (&'a String, &'a String)>) -> (usize,
     pairs.fold((0, 0), |(keys, bytes), (key, value)| (keys + 1, bytes + key.len() + value.len()))
 }
 
-fn size(field: &'static str, actual: usize, limit: usize) -> Result<(), Refusal> {
-    if actual > limit { Err(Refusal::TooLarge { field, limit: limit as u64 }) } else { Ok(()) }
+fn size(field: &'static str, actual: usize, limit: usize) -> Result<(), Rejection> {
+    if actual > limit { Err(Rejection::TooLarge { field, limit: limit as u64 }) } else { Ok(()) }
 }
 
-fn no_controls(field: &'static str, value: &str) -> Result<(), Refusal> {
-    if forbidden(value) { Err(Refusal::Malformed { field, wants: CONTROLS }) } else { Ok(()) }
+fn no_controls(field: &'static str, value: &str) -> Result<(), Rejection> {
+    if forbidden(value) { Err(Rejection::Malformed { field, wants: CONTROLS }) } else { Ok(()) }
 }
 
 /// Whether the text has a control character other than tab, line feed and carriage return. Works on bytes:

@@ -4,7 +4,7 @@ use holdfast_base::types::{Audience, Seq};
 
 use super::{Play, Start};
 use crate::samples::content::{content, item, samples};
-use crate::session::Refusal;
+use crate::session::Rejection;
 use crate::session::content::{Answer, Item, Kind, Rich};
 use crate::session::event::EventKind;
 use crate::session::input::Act;
@@ -73,7 +73,7 @@ fn a_form_answer_must_match_the_forms_fields() {
         question.check(&Answer { to: Seq(3), picked: Vec::new(), values })
     };
     assert_eq!(answer(&[("size", "L")]), Ok(()));
-    let wants = |wants| Err(Refusal::Malformed { field: "answer", wants });
+    let wants = |wants| Err(Rejection::Malformed { field: "answer", wants });
     assert_eq!(answer(&[("mail", "a@b.c")]), wants("omits a required field"));
     assert_eq!(answer(&[("size", "L"), ("age", "7")]), wants("fills in a field that the form does not have"));
 }
@@ -93,11 +93,11 @@ fn invalid_content_is_rejected_with_the_reason() {
         (content(Kind::Time, vec![item("a", "x")]), "has a time without `at`"),
     ];
     for (content, wants) in wrong {
-        assert_eq!(Rich::Content(content).check(), Err(Refusal::Malformed { field: "content", wants }));
+        assert_eq!(Rich::Content(content).check(), Err(Rejection::Malformed { field: "content", wants }));
     }
     let many = (0..51).map(|at| item(&at.to_string(), "x")).collect();
-    let refused = Rich::Content(content(Kind::List, many)).check();
-    assert_eq!(refused, Err(Refusal::TooLarge { field: "content", limit: 50 }));
+    let rejected = Rich::Content(content(Kind::List, many)).check();
+    assert_eq!(rejected, Err(Rejection::TooLarge { field: "content", limit: 50 }));
 }
 
 #[test]

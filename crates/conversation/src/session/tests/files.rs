@@ -2,12 +2,12 @@
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq};
-use holdfast_config::center::{FileRefusal, Files, FilesSent};
+use holdfast_config::center::{FileRejection, Files, FilesSent};
 
 use super::{Play, Start};
 use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::{Presence, Refusal};
+use crate::session::{Presence, Rejection};
 
 fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
     Act::Notice {
@@ -21,7 +21,7 @@ fn photo(key: u128, bytes: u64) -> Act {
     share(id.to_string(), bytes, "image/jpeg", Audience::All)
 }
 
-fn answer(play: &Play, by: Actor, act: Act) -> Result<(), Refusal> {
+fn answer(play: &Play, by: Actor, act: Act) -> Result<(), Rejection> {
     let ask = Input::Request(ActRequest { by, id: MessageId("f".into()), after: None, act });
     play.session.decide(&mut Presence::opened(play.now), &ask, &play.rules(), play.now).map(drop)
 }
@@ -46,19 +46,19 @@ fn only_the_customers_files_count_against_the_quota() {
     play.ask(ann.clone(), photo(1, 100));
     play.ask(eve.clone(), photo(2, 100));
     assert_eq!(play.session.files_sent(), FilesSent { count: 1, bytes: 100 });
-    let refused = |play: &Play, by: &Actor, act| match answer(play, by.clone(), act) {
-        Err(Refusal::File(why)) => why,
+    let rejected = |play: &Play, by: &Actor, act| match answer(play, by.clone(), act) {
+        Err(Rejection::File(why)) => why,
         other => panic!("{other:?}"),
     };
-    assert_eq!(refused(&play, &ann, photo(3, 60)), FileRefusal::Together { limit: 150 });
-    assert_eq!(refused(&play, &ann, photo(3, 101)), FileRefusal::TooLarge { limit: 100 });
-    assert_eq!(refused(&play, &eve, photo(3, 101)), FileRefusal::TooLarge { limit: 100 });
+    assert_eq!(rejected(&play, &ann, photo(3, 60)), FileRejection::Together { limit: 150 });
+    assert_eq!(rejected(&play, &ann, photo(3, 101)), FileRejection::TooLarge { limit: 100 });
+    assert_eq!(rejected(&play, &eve, photo(3, 101)), FileRejection::TooLarge { limit: 100 });
     play.ask(ann.clone(), photo(3, 50));
-    assert_eq!(refused(&play, &ann, photo(4, 0)), FileRefusal::TooMany { limit: 2 });
+    assert_eq!(rejected(&play, &ann, photo(4, 0)), FileRejection::TooMany { limit: 2 });
     assert_eq!(answer(&play, eve.clone(), photo(4, 1)), Ok(()));
     let program =
         share(FileId { key: 5, sha256: [1; 32], scanned: false }.to_string(), 1, "text/x-sh", Audience::All);
-    assert_eq!(refused(&play, &eve, program), FileRefusal::Type);
+    assert_eq!(rejected(&play, &eve, program), FileRejection::Type);
 }
 
 #[test]
@@ -68,11 +68,11 @@ fn people_may_share_external_files_only_without_file_settings() {
     assert_eq!(answer(&play, play.by("customer"), elsewhere()), Ok(()));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1 << 20)), Ok(()));
     play.service.files = Some(Files { count: Some(5), ..Files::default() });
-    assert_eq!(answer(&play, play.by("customer"), elsewhere()), Err(Refusal::NotAllowed));
-    assert_eq!(answer(&play, play.by("eve"), elsewhere()), Err(Refusal::NotAllowed));
+    assert_eq!(answer(&play, play.by("customer"), elsewhere()), Err(Rejection::NotAllowed));
+    assert_eq!(answer(&play, play.by("eve"), elsewhere()), Err(Rejection::NotAllowed));
     assert_eq!(answer(&play, play.by("crm"), elsewhere()), Ok(()), "integrations are trusted");
     play.service.files = Some(Files { count: Some(0), ..Files::default() });
-    let off = Err(Refusal::File(FileRefusal::Off));
+    let off = Err(Rejection::File(FileRejection::Off));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), off);
     assert_eq!(answer(&play, play.by("eve"), photo(1, 1)), off);
 }
@@ -81,8 +81,8 @@ fn people_may_share_external_files_only_without_file_settings() {
 fn a_customer_may_have_to_wait_for_an_agent() {
     let mut play = Play::at(Start::Waiting);
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
-    let refused = Err(Refusal::File(FileRefusal::NoAgent));
-    assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), refused);
+    let rejected = Err(Rejection::File(FileRejection::NoAgent));
+    assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), rejected);
     play.script("0:01 eve reserved\n0:02 eve accepts");
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), Ok(()));
 }
@@ -99,9 +99,9 @@ fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     let hidden = FileId { key: 3, sha256: [1; 32], scanned: true }.to_string();
     play.ask(eve.clone(), share(hidden, 7, "image/png", Audience::Staff));
     let whispered = play.session.seq();
-    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: second }), Err(Refusal::NotAllowed));
-    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: whispered }), Err(Refusal::NoFile));
-    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: Seq(1) }), Err(Refusal::NoFile));
+    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: second }), Err(Rejection::NotAllowed));
+    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: whispered }), Err(Rejection::NoFile));
+    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: Seq(1) }), Err(Rejection::NoFile));
 
     play.ask(ann.clone(), Act::RemoveFile { file: first });
     play.ask(eve.clone(), Act::RemoveFile { file: whispered });
@@ -110,7 +110,7 @@ fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     assert_eq!(gone[0].what, EventKind::FileGone { file: first, why: DeletionReason::Sender });
     assert_eq!(gone[1].audience, Audience::Staff, "a customer does not learn of what they never saw");
     assert_eq!(play.session.files_sent(), FilesSent::default());
-    assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Refusal::NoFile));
+    assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Rejection::NoFile));
     assert_eq!(
         answer(&play, play.by("system"), Act::RemoveFile { file: second }),
         Ok(()),

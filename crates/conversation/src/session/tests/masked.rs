@@ -11,7 +11,7 @@ use super::{Play, Start};
 use crate::session::content::Rich;
 use crate::session::event::{Event, EventKind, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest, BotAct, Input};
-use crate::session::{Presence, Refusal};
+use crate::session::{Presence, Rejection};
 use crate::stored::encode_event;
 
 const CARD: &str = "4111111111111111";
@@ -158,7 +158,7 @@ fn sizes_are_checked_before_masking() {
         let ask = ActRequest { by: play.by("crm"), id: MessageId("big".into()), after: None, act };
         let mut presence = Presence::opened(play.now);
         let decided = play.session.decide(&mut presence, &Input::Request(ask), &play.rules(), play.now);
-        assert!(matches!(decided, Err(Refusal::TooLarge { .. })), "{printed:.80}");
+        assert!(matches!(decided, Err(Rejection::TooLarge { .. })), "{printed:.80}");
     }
 }
 

@@ -13,7 +13,7 @@ mod masked;
 mod messaging;
 pub(crate) mod play;
 mod property;
-mod refusals;
+mod rejections;
 mod rules;
 mod talk;
 mod views;

@@ -6,7 +6,7 @@ use holdfast_config::center::Rate;
 use super::{Play, Start, check};
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::{Presence, Refusal};
+use crate::session::{Presence, Rejection};
 
 #[test]
 fn messages_notices_and_userdata_become_events() {
@@ -77,7 +77,7 @@ fn text_is_kept_byte_for_byte() {
     assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message(text)));
 }
 
-fn send_at(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Refusal> {
+fn send_at(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Rejection> {
     let act = Act::say("x", Audience::All);
     let ask = ActRequest { by: play.by("customer"), id: MessageId("x".into()), after: None, act };
     let now = Time(2_000_000 + at);
@@ -93,10 +93,10 @@ fn a_party_is_rate_limited_after_a_burst() {
     for _ in 0..60 {
         assert_eq!(send_at(&play, &mut presence, 0), Ok(1));
     }
-    assert_eq!(send_at(&play, &mut presence, 0), Err(Refusal::TooFast { retry_ms: 50 }));
-    assert_eq!(send_at(&play, &mut presence, 49), Err(Refusal::TooFast { retry_ms: 1 }));
+    assert_eq!(send_at(&play, &mut presence, 0), Err(Rejection::TooFast { retry_ms: 50 }));
+    assert_eq!(send_at(&play, &mut presence, 49), Err(Rejection::TooFast { retry_ms: 1 }));
     assert_eq!(send_at(&play, &mut presence, 50), Ok(1));
-    assert_eq!(send_at(&play, &mut presence, 50), Err(Refusal::TooFast { retry_ms: 50 }));
+    assert_eq!(send_at(&play, &mut presence, 50), Err(Rejection::TooFast { retry_ms: 50 }));
     // A minute later, the bucket has refilled to its capacity and no further.
     let later = (0..100).take_while(|_| send_at(&play, &mut presence, 60_000).is_ok()).count();
     assert_eq!(later, 60);

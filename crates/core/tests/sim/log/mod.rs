@@ -10,7 +10,7 @@ use std::time::Duration;
 use holdfast_core::runtime::watch;
 use holdfast_ownership::View;
 use holdfast_ownership::{
-    Answer, Command, Incarnation, Map, NodeName, Refusal, Shard, State as IncarnationState, apply,
+    Answer, Command, Incarnation, Map, NodeName, Rejection, Shard, State as IncarnationState, apply,
 };
 use parking_lot::Mutex;
 
@@ -118,7 +118,7 @@ impl Log {
     }
 
     /// Commits a command now. Nodes see it after a delay.
-    pub fn apply(&self, command: &Command) -> Result<Answer, Refusal> {
+    pub fn apply(&self, command: &Command) -> Result<Answer, Rejection> {
         let mut state = self.0.state.lock();
         let index = state.view.applied + 1;
         let mut map = Map::clone(&state.view.map);

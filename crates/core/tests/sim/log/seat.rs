@@ -80,7 +80,7 @@ impl OwnershipLog for LogClient {
             match answer {
                 // As in the production adapter, a rejection of anything but a join counts as `Unchanged`.
                 Err(_) if !joins => Ok(Answer::Unchanged),
-                answer => answer.map_err(|refusal| ProposalUnknown(refusal.to_string())),
+                answer => answer.map_err(|rejection| ProposalUnknown(rejection.to_string())),
             }
         })
     }

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use holdfast_core::session::Refusal;
+use holdfast_core::session::Rejection;
 use holdfast_core::session::event::{Event, EventKind};
 use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::{Receipt, RequestError};
@@ -27,7 +27,7 @@ pub(super) fn shown(session: &Session, event: &Arc<Event>) -> Option<String> {
 }
 
 /// Checks that a rejection does not imply lost data.
-pub(super) fn refused(ask: &ActRequest, error: &RequestError) -> Option<String> {
+pub(super) fn rejected(ask: &ActRequest, error: &RequestError) -> Option<String> {
     let why = unsound(error)?;
     Some(format!("P1: published events are missing: request {} failed because the session {why}", ask.id.0))
 }
@@ -36,7 +36,7 @@ pub(super) fn refused(ask: &ActRequest, error: &RequestError) -> Option<String> 
 pub(super) fn unsound(error: &RequestError) -> Option<&'static str> {
     match error {
         RequestError::Quarantined => Some("is quarantined"),
-        RequestError::Refused(Refusal::Rewound) => Some("lacks events that a client has seen"),
+        RequestError::Rejected(Rejection::Rewound) => Some("lacks events that a client has seen"),
         _ => None,
     }
 }

@@ -133,11 +133,11 @@ impl Oracle {
     }
 
     /// Checks and records a permanent rejection.
-    pub fn refused(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, error: &RequestError) {
+    pub fn rejected(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, error: &RequestError) {
         self.0.world.note(&format!("{id}: {} is refused: {error}", ask.id.0));
         let found = self.with(id, |session| {
             session.refused.insert(ask.id.clone(), error.to_string());
-            durable::refused(ask, error)
+            durable::rejected(ask, error)
         });
         self.fails(found.map(|what| format!("{id}: {what}")));
     }

@@ -14,7 +14,7 @@ use std::time::Duration;
 use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use holdfast_core::session::input::ActRequest;
-use holdfast_core::session::refusal::Refusal;
+use holdfast_core::session::rejection::Rejection;
 use holdfast_core::shard::api::{Principal, Receipt, RequestError, Wait};
 use holdfast_core::shard::api::{StaffRouter, place};
 use holdfast_core::types::SessionId;
@@ -118,7 +118,7 @@ impl ClientEnv {
                     return Some(Ok(receipt));
                 }
                 Some(Err(error)) if !is_retryable(&error) => {
-                    self.oracle.refused((session, who), ask, &error);
+                    self.oracle.rejected((session, who), ask, &error);
                     return Some(Err(error));
                 }
                 Some(Err(_)) | None => self.pause((5, 300)).await,
@@ -136,6 +136,6 @@ pub fn is_retryable(error: &RequestError) -> bool {
             | RequestError::Busy { .. }
             | RequestError::Full
             | RequestError::Closing
-            | RequestError::Refused(Refusal::Stale { .. } | Refusal::TooFast { .. })
+            | RequestError::Rejected(Rejection::Stale { .. } | Rejection::TooFast { .. })
     )
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_core::runtime::oneshot;
 use holdfast_core::store::rows::{
-    Batch, Mutation, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
+    Batch, Mutation, Page, Pending, ReadError, Slice, Swap, Table, WriteError, WriteRejection,
 };
 use parking_lot::Mutex;
 
@@ -44,7 +44,7 @@ impl Store {
         let (answer, answered) = oneshot::channel();
         if rng.happens(fault_rates.refused) {
             self.later(rng.below(fault_rates.way), move |_| {
-                let _ = answer.send(Err(WriteError::Refused(Refused::Busy)));
+                let _ = answer.send(Err(WriteError::Rejected(WriteRejection::Busy)));
             });
             return waits(answered);
         }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use holdfast_base::limits::{DEVICE_BYTES, NAME_CHARS};
-use holdfast_config::center::FileRefusal;
+use holdfast_config::center::FileRejection;
 
 /// Some fields limit both their entries and their bytes. Every limit on entries is below this number, and
 /// every such limit on bytes above it.
@@ -108,18 +108,18 @@ pub(super) fn malformed(field: &str, reason: &str) -> String {
 }
 
 /// Why a file is rejected.
-pub(super) fn file(refusal: FileRefusal) -> Cow<'static, str> {
-    match refusal {
-        FileRefusal::Off => "Files cannot be sent here.".into(),
-        FileRefusal::Type => "Files of this type cannot be sent here.".into(),
-        FileRefusal::NoAgent => "You can send files once an agent has joined.".into(),
-        FileRefusal::TooMany { limit } => {
+pub(super) fn file(rejection: FileRejection) -> Cow<'static, str> {
+    match rejection {
+        FileRejection::Off => "Files cannot be sent here.".into(),
+        FileRejection::Type => "Files of this type cannot be sent here.".into(),
+        FileRejection::NoAgent => "You can send files once an agent has joined.".into(),
+        FileRejection::TooMany { limit } => {
             format!("This conversation has reached its limit of {limit} files.").into()
         }
-        FileRefusal::TooLarge { limit } => {
+        FileRejection::TooLarge { limit } => {
             format!("This file is too large: the limit is {}.", format_size(limit)).into()
         }
-        FileRefusal::Together { limit } => format!(
+        FileRejection::Together { limit } => format!(
             "This file would exceed the limit of {} for all files in a conversation.",
             format_size(limit)
         )

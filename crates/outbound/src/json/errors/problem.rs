@@ -3,9 +3,9 @@
 
 use std::borrow::Cow;
 
-use holdfast_config::center::FileRefusal;
-use holdfast_conversation::agent::AgentRefusal;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_config::center::FileRejection;
+use holdfast_conversation::agent::AgentRejection;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::RequestError;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
@@ -146,8 +146,8 @@ impl From<Malformed> for Problem {
 impl From<RequestError> for Problem {
     fn from(error: RequestError) -> Self {
         match error {
-            RequestError::Refused(refusal) => refusal.into(),
-            RequestError::AgentRefused(refusal) => refusal.into(),
+            RequestError::Rejected(rejection) => rejection.into(),
+            RequestError::AgentRejected(rejection) => rejection.into(),
             RequestError::Unknown => Code::Unknown.into(),
             RequestError::Busy { retry_ms } => Self::retry_after(Code::Busy, retry_ms),
             RequestError::Behind => Self::retry_after(Code::Busy, 100),
@@ -158,96 +158,100 @@ impl From<RequestError> for Problem {
     }
 }
 
-impl From<AgentRefusal> for Problem {
-    fn from(refusal: AgentRefusal) -> Self {
-        let code = match refusal {
-            AgentRefusal::Malformed { field, wants } => {
+impl From<AgentRejection> for Problem {
+    fn from(rejection: AgentRejection) -> Self {
+        let code = match rejection {
+            AgentRejection::Malformed { field, wants } => {
                 return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
-            AgentRefusal::LevelTooLow { .. } => return Code::LevelTooLow.into(),
-            AgentRefusal::TooManyDevices { .. } | AgentRefusal::TooMuchWork { .. } => Code::TooMany,
-            AgentRefusal::AtCapacity => return Code::AtCapacity.into(),
-            AgentRefusal::Over => return Code::OfferEnded.into(),
-            AgentRefusal::NotOpen | AgentRefusal::Ended | AgentRefusal::NotSignedIn => Code::NotSignedIn,
-            AgentRefusal::NotReady | AgentRefusal::BadDeadline | AgentRefusal::Conflict => Code::AgentState,
+            AgentRejection::LevelTooLow { .. } => return Code::LevelTooLow.into(),
+            AgentRejection::TooManyDevices { .. } | AgentRejection::TooMuchWork { .. } => Code::TooMany,
+            AgentRejection::AtCapacity => return Code::AtCapacity.into(),
+            AgentRejection::Over => return Code::OfferEnded.into(),
+            AgentRejection::NotOpen | AgentRejection::Ended | AgentRejection::NotSignedIn => {
+                Code::NotSignedIn
+            }
+            AgentRejection::NotReady | AgentRejection::BadDeadline | AgentRejection::Conflict => {
+                Code::AgentState
+            }
         };
         if code == Code::NotSignedIn {
             return code.into();
         }
-        Self { detail: format!("That is not possible now: {refusal}.").into(), ..code.into() }
+        Self { detail: format!("That is not possible now: {rejection}.").into(), ..code.into() }
     }
 }
 
-impl From<FileRefusal> for Problem {
-    fn from(refusal: FileRefusal) -> Self {
-        let (code, limit) = match refusal {
-            FileRefusal::Off => (Code::FilesDisabled, None),
-            FileRefusal::Type => (Code::FileType, None),
-            FileRefusal::NoAgent => (Code::NoAgentYet, None),
-            FileRefusal::TooMany { limit } => (Code::TooManyFiles, Some(limit)),
-            FileRefusal::TooLarge { limit } => (Code::FileTooLarge, Some(limit)),
-            FileRefusal::Together { limit } => (Code::FilesFull, Some(limit)),
+impl From<FileRejection> for Problem {
+    fn from(rejection: FileRejection) -> Self {
+        let (code, limit) = match rejection {
+            FileRejection::Off => (Code::FilesDisabled, None),
+            FileRejection::Type => (Code::FileType, None),
+            FileRejection::NoAgent => (Code::NoAgentYet, None),
+            FileRejection::TooMany { limit } => (Code::TooManyFiles, Some(limit)),
+            FileRejection::TooLarge { limit } => (Code::FileTooLarge, Some(limit)),
+            FileRejection::Together { limit } => (Code::FilesFull, Some(limit)),
         };
-        Self { limit, detail: field_messages::file(refusal), ..code.into() }
+        Self { limit, detail: field_messages::file(rejection), ..code.into() }
     }
 }
 
-impl From<Refusal> for Problem {
-    fn from(refusal: Refusal) -> Self {
-        let code = match refusal {
-            Refusal::TooLarge { field, limit } => return Self::too_large(field, limit),
-            Refusal::Malformed { field, wants } => {
+impl From<Rejection> for Problem {
+    fn from(rejection: Rejection) -> Self {
+        let code = match rejection {
+            Rejection::TooLarge { field, limit } => return Self::too_large(field, limit),
+            Rejection::Malformed { field, wants } => {
                 return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
-            Refusal::File(why) => return why.into(),
-            Refusal::NoFile => Code::NoFile,
-            Refusal::TooFast { retry_ms } => return Self::retry_after(Code::TooFast, retry_ms),
-            Refusal::NoSession => Code::NoSession,
-            Refusal::AlreadyCreated => Code::CreationKeyReused,
-            Refusal::NotInSession => Code::NotInSession,
-            Refusal::NotAllowed => Code::NotAllowed,
-            Refusal::Closed => Code::SessionClosed,
-            Refusal::Stopped => Code::SessionStopped,
-            Refusal::IdReused => Code::MessageIdReused,
-            Refusal::WrongNamespace => Code::WrongNamespace,
-            Refusal::NoParty => Code::NoParty,
-            Refusal::NoOffer => Code::OfferEnded,
-            Refusal::NotAssigned => Code::NotAssigned,
-            Refusal::NoTarget => Code::NoTarget,
-            Refusal::NoDisposition => Code::NoDisposition,
-            Refusal::Stale { .. } => Code::Behind,
-            Refusal::LevelTooLow { .. } => Code::LevelTooLow,
-            Refusal::AlreadyAssigned => Code::AlreadyAssigned,
-            Refusal::AlreadyInvited => Code::AlreadyInvited,
-            Refusal::NoConsult => Code::NoConsult,
-            Refusal::NeedsCapacity(_) | Refusal::Redirect(_) => Code::Unknown,
-            Refusal::NotAsync => Code::NotAsync,
-            Refusal::UnreadMessages => Code::UnreadMessages,
-            Refusal::AlreadyAnswered => Code::AlreadyAnswered,
-            Refusal::AlreadyClosed => Code::AlreadyClosed,
-            Refusal::SessionOpen => Code::SessionOpen,
-            Refusal::ReopenExpired => Code::ReopenExpired,
-            Refusal::NoTag => Code::NoTag,
-            Refusal::ReplyWindowClosed => Code::ReplyWindowClosed,
-            Refusal::OptedOut => Code::OptedOut,
-            Refusal::NoChannel => Code::NoChannel,
-            Refusal::NoTemplate => Code::NoTemplate,
-            Refusal::NoMessage => Code::NoMessage,
-            Refusal::NotFailed => Code::NotFailed,
-            Refusal::RetractExpired => Code::RetractExpired,
-            Refusal::AlreadySent => Code::AlreadySent,
-            Refusal::NoIdentifier => Code::NoIdentifier,
-            Refusal::Erased => Code::SessionErased,
-            Refusal::Rewound => Code::Rewound,
-            Refusal::InvitationUsed => Code::InvitationUsed,
-            Refusal::NoAction => Code::NoAction,
-            Refusal::InvalidArguments { problem } => {
+            Rejection::File(why) => return why.into(),
+            Rejection::NoFile => Code::NoFile,
+            Rejection::TooFast { retry_ms } => return Self::retry_after(Code::TooFast, retry_ms),
+            Rejection::NoSession => Code::NoSession,
+            Rejection::AlreadyCreated => Code::CreationKeyReused,
+            Rejection::NotInSession => Code::NotInSession,
+            Rejection::NotAllowed => Code::NotAllowed,
+            Rejection::Closed => Code::SessionClosed,
+            Rejection::Stopped => Code::SessionStopped,
+            Rejection::IdReused => Code::MessageIdReused,
+            Rejection::WrongNamespace => Code::WrongNamespace,
+            Rejection::NoParty => Code::NoParty,
+            Rejection::NoOffer => Code::OfferEnded,
+            Rejection::NotAssigned => Code::NotAssigned,
+            Rejection::NoTarget => Code::NoTarget,
+            Rejection::NoDisposition => Code::NoDisposition,
+            Rejection::Stale { .. } => Code::Behind,
+            Rejection::LevelTooLow { .. } => Code::LevelTooLow,
+            Rejection::AlreadyAssigned => Code::AlreadyAssigned,
+            Rejection::AlreadyInvited => Code::AlreadyInvited,
+            Rejection::NoConsult => Code::NoConsult,
+            Rejection::NeedsCapacity(_) | Rejection::Redirect(_) => Code::Unknown,
+            Rejection::NotAsync => Code::NotAsync,
+            Rejection::UnreadMessages => Code::UnreadMessages,
+            Rejection::AlreadyAnswered => Code::AlreadyAnswered,
+            Rejection::AlreadyClosed => Code::AlreadyClosed,
+            Rejection::SessionOpen => Code::SessionOpen,
+            Rejection::ReopenExpired => Code::ReopenExpired,
+            Rejection::NoTag => Code::NoTag,
+            Rejection::ReplyWindowClosed => Code::ReplyWindowClosed,
+            Rejection::OptedOut => Code::OptedOut,
+            Rejection::NoChannel => Code::NoChannel,
+            Rejection::NoTemplate => Code::NoTemplate,
+            Rejection::NoMessage => Code::NoMessage,
+            Rejection::NotFailed => Code::NotFailed,
+            Rejection::RetractExpired => Code::RetractExpired,
+            Rejection::AlreadySent => Code::AlreadySent,
+            Rejection::NoIdentifier => Code::NoIdentifier,
+            Rejection::Erased => Code::SessionErased,
+            Rejection::Rewound => Code::Rewound,
+            Rejection::InvitationUsed => Code::InvitationUsed,
+            Rejection::NoAction => Code::NoAction,
+            Rejection::InvalidArguments { problem } => {
                 return Self::field(Code::InvalidArguments, "arguments", problem);
             }
-            Refusal::ActionOpen => Code::ActionOpen,
-            Refusal::UploadRunning => Code::UploadRunning,
-            Refusal::ActionUnresolved => Code::ActionUnresolved,
-            Refusal::NoProposal => Code::NoProposal,
+            Rejection::ActionOpen => Code::ActionOpen,
+            Rejection::UploadRunning => Code::UploadRunning,
+            Rejection::ActionUnresolved => Code::ActionUnresolved,
+            Rejection::NoProposal => Code::NoProposal,
         };
         code.into()
     }

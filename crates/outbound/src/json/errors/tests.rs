@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 
 use super::{Code, Problem, SPECS, markdown};
 
@@ -24,7 +24,7 @@ fn status_503_has_a_default_retry_delay() {
 
 #[test]
 fn a_problem_names_field_and_limit() {
-    let problem = Problem::from(Refusal::TooLarge { field: "text", limit: 32_768 });
+    let problem = Problem::from(Rejection::TooLarge { field: "text", limit: 32_768 });
     let json = serde_json::to_value(&problem).unwrap();
     assert_eq!(json["type"], "/problems/too_large");
     assert_eq!(json["status"], 413);

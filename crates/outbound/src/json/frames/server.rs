@@ -30,7 +30,7 @@ pub enum CustomerServerFrame<'a> {
     /// A write is stored.
     Ack { ack: Written<'a> },
     /// A frame was rejected, or a session cannot be read.
-    Refused { refused: Rejection<'a> },
+    Refused { refused: RejectionJson<'a> },
     /// Another party started or stopped typing. `session` is present on the staff socket.
     Typing {
         typing: TypingIndicator<'a>,
@@ -104,7 +104,8 @@ pub enum StreamPayload<'a> {
 
 /// An error on a WebSocket.
 #[derive(Serialize, ToSchema)]
-pub struct Rejection<'a> {
+#[schema(as = Rejection)]
+pub struct RejectionJson<'a> {
     /// The ID of the rejected write. Absent if the error concerns the frame or the socket.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -75,7 +75,7 @@ impl Channels {
         let Some(seq) = item.and_then(|item| item.file).filter(|seq| seq.0 > 0) else { return Ok(None) };
         let page = match self.router.page(system(), session, Seq(seq.0 - 1), 1).await {
             Ok(page) => page,
-            Err(RequestError::Refused(_)) => return Ok(None),
+            Err(RequestError::Rejected(_)) => return Ok(None),
             Err(_) => return Err(Outcome::retry(DeliveryReason::Unavailable)),
         };
         match page.events.first().filter(|event| event.seq == seq && event.audience == Audience::All) {

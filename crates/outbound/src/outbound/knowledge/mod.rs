@@ -209,7 +209,7 @@ pub async fn store_version(
     let rows = source.rows();
     let time = source.runtime().now().0;
     if let Some(why) = rows.admits() {
-        return Err(WriteError::Refused(why).into());
+        return Err(WriteError::Rejected(why).into());
     }
     store::put_articles(&*rows, base, next).await?;
     let manifest = Manifest { time, author, articles: next.entries().map(|entry| entry.hash).collect() };

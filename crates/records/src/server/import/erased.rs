@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::erasure::Holds as _;
 use holdfast_statistics::transfer;
@@ -80,7 +80,7 @@ impl Import<'_> {
         }
         match eraser.import_marker(id, marker, stub).await {
             Ok(_) => Ok(done),
-            Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Outcome::Conflict.because(IN_USE)),
+            Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(Outcome::Conflict.because(IN_USE)),
             Err(error) => Err(error.into()),
         }
     }

@@ -20,7 +20,7 @@ use holdfast_config::center::Center;
 use holdfast_shard_api::api::background::import::{RecordImport, RecordImported};
 use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
-use holdfast_store::store::rows::Refused;
+use holdfast_store::store::rows::WriteRejection;
 
 use super::{CONCURRENT_ENTRIES, Records, RecordsError};
 use crate::Invalid;
@@ -84,7 +84,7 @@ impl Records {
         entries: &[Entry],
         options: Options,
     ) -> Result<Vec<EntryResult>, RecordsError> {
-        if !options.dry_run && self.rows.admits() == Some(Refused::Full) {
+        if !options.dry_run && self.rows.admits() == Some(WriteRejection::Full) {
             return Err(RecordsError::Full);
         }
         let center = self.router.center();

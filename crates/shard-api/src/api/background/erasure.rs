@@ -56,8 +56,8 @@ pub trait Eraser: Send + Sync + 'static {
     fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>>;
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
-    /// `Refusal::SessionOpen` for a conversation that must be stopped first, and for an agent's current or newest
-    /// archived day.
+    /// `Rejection::SessionOpen` for a conversation that must be stopped first, and for an agent's current or
+    /// newest archived day.
     fn erase(&self, journal: JournalId) -> Wait<Result<Marker, RequestError>>;
 
     /// Like [`Self::erase`], for a marker from another store. The marker and the stub are used unless this store

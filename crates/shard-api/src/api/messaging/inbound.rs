@@ -144,7 +144,7 @@ pub struct NextConversation {
     pub init: Box<SessionInit>,
 }
 
-/// The inbound side of channels. Every method fails with `Refusal::NoChannel` for a name that is not
+/// The inbound side of channels. Every method fails with `Rejection::NoChannel` for a name that is not
 /// configured. After any other error, retry.
 pub trait ChannelInbox {
     /// Stores an event, and counts its outcome. The caller submits the events of one address one at a time.

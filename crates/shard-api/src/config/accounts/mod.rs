@@ -6,7 +6,7 @@ pub mod revocations;
 pub mod security;
 
 use bytes::Bytes;
-use holdfast_store::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError, WriteRejection};
 
 use crate::api::RequestError;
 
@@ -59,9 +59,9 @@ pub(super) fn swapped(result: Result<Swap, WriteError>) -> Result<bool, RequestE
     match result {
         Ok(swap) => Ok(swap == Swap::Won),
         Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
-        Err(WriteError::Refused(Refused::Full)) => Err(RequestError::Full),
-        Err(WriteError::Refused(Refused::Busy)) => Err(CONTENDED),
-        Err(WriteError::Refused(Refused::Closing)) => Err(RequestError::Closing),
+        Err(WriteError::Rejected(WriteRejection::Full)) => Err(RequestError::Full),
+        Err(WriteError::Rejected(WriteRejection::Busy)) => Err(CONTENDED),
+        Err(WriteError::Rejected(WriteRejection::Closing)) => Err(RequestError::Closing),
     }
 }
 

@@ -17,7 +17,7 @@ use parking_lot::Mutex;
 pub use self::hints::Hint;
 use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time, WorkbinEntry};
-use holdfast_conversation::session::{FollowUp, Head, Refusal};
+use holdfast_conversation::session::{FollowUp, Head, Rejection};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::contacts::ContactReader;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows};
@@ -41,7 +41,7 @@ const COUNT_AGE: u64 = 5_000;
 const UNDATED_AGE: u64 = 60_000;
 
 /// The rejection of a cursor that no page returned.
-pub(super) const BAD_CURSOR: Refusal = Refusal::Malformed {
+pub(super) const BAD_CURSOR: Rejection = Rejection::Malformed {
     field: "cursor",
     wants: "is invalid: use the value returned with the previous page",
 };
@@ -58,7 +58,7 @@ fn follow_up_row(head: &Head, entry: &FollowUp) -> (List, Key) {
 }
 
 /// The key after which a page starts, and its size.
-fn bounds(paging: &Paging) -> Result<(Option<Key>, usize), Refusal> {
+fn bounds(paging: &Paging) -> Result<(Option<Key>, usize), Rejection> {
     let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
     Ok((cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE)))
 }

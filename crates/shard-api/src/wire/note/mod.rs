@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Keys, Kinds, Peer, Row};
 use holdfast_base::types::routing::{Estimate, RoutingRequest};
 use holdfast_base::types::{AgentId, Invitation, ReservationId, Seq, SessionId, Terms, Time};
-use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::WorkbinAlert;
 use holdfast_conversation::session::event::ReservationCommand;
 use holdfast_conversation::session::input::{FromAgent, ReservationReply};
@@ -94,16 +94,16 @@ pub enum MatchmakerNote {
     #[peer(9)]
     Answered(
         #[peer(4)] ReservationId,
-        #[peer(14, put = put_error, get = get_error)] Result<(), AgentRefusal>,
+        #[peer(14, put = put_error, get = get_error)] Result<(), AgentRejection>,
     ),
 }
 
-fn put_error(result: &Result<(), AgentRefusal>, row: &mut Writer<'_>, key: u64) {
+fn put_error(result: &Result<(), AgentRejection>, row: &mut Writer<'_>, key: u64) {
     row.put(key, &result.err());
 }
 
-fn get_error(row: &Fields<'_>, key: u64) -> Decoded<Result<(), AgentRefusal>> {
-    Ok(row.get::<Option<AgentRefusal>>(key)?.map_or(Ok(()), Err))
+fn get_error(row: &Fields<'_>, key: u64) -> Decoded<Result<(), AgentRejection>> {
+    Ok(row.get::<Option<AgentRejection>>(key)?.map_or(Ok(()), Err))
 }
 
 impl Row<Peer> for PeerNote {

@@ -16,7 +16,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::leaves::*;
-use super::refusals::*;
+use super::rejections::*;
 use super::{covers, kinds, round_trips};
 use crate::api::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
 use crate::api::queues::QueueStatus;
@@ -341,9 +341,9 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
     ];
     let named = |why: PeerError| {
         let name = match &why {
-            PeerError::Refused(RequestError::Refused(refusal)) => kebab_name(refusal),
-            PeerError::Refused(RequestError::AgentRefused(refusal)) => kebab_name(refusal),
-            PeerError::Refused(_) | PeerError::NotOwner { .. } | PeerError::Stale { .. } => String::new(),
+            PeerError::Rejected(RequestError::Rejected(rejection)) => kebab_name(rejection),
+            PeerError::Rejected(RequestError::AgentRejected(rejection)) => kebab_name(rejection),
+            PeerError::Rejected(_) | PeerError::NotOwner { .. } | PeerError::Stale { .. } => String::new(),
         };
         (format!("why-{}{name}", why_kind(&why)), Answer(Err(why)))
     };
@@ -356,8 +356,8 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
 fn every_variant_has_a_sample() {
     covers(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
     covers(WHYS, whys().iter().map(why_kind));
-    assert_covers::<Peer, _>(&refusals());
-    assert_covers::<Peer, _>(&agent_refusals());
+    assert_covers::<Peer, _>(&rejections());
+    assert_covers::<Peer, _>(&agent_rejections());
 }
 
 /// The other node may have executed the request.

@@ -8,7 +8,7 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
-use super::refusals::why;
+use super::rejections::why;
 use super::{covers, kinds, round_trips};
 use crate::api::{Delivery, Original, RequestError};
 use crate::wire::{Down, PeerError};
@@ -23,7 +23,7 @@ kinds!(kind, KINDS, Down, {
     Down::Agent(_) => "agent",
     Down::Opened => "opened",
     Down::AgentEnded => "agent-ended",
-    Down::Refused(_) => "refused",
+    Down::Rejected(_) => "refused",
     Down::Original(_) => "original",
     Down::Alert(_) => "alert",
 });
@@ -57,7 +57,7 @@ fn down() -> impl Strategy<Value = Down> {
         agent_event().boxed().prop_map(Down::Agent),
         Just(Down::Opened),
         Just(Down::AgentEnded),
-        why().boxed().prop_map(Down::Refused),
+        why().boxed().prop_map(Down::Rejected),
         (seq(), time(), text()).prop_map(|(seq, until, text)| Down::Original(Original {
             seq,
             until,
@@ -72,18 +72,18 @@ fn an_original() -> Original {
 
 /// One of each kind.
 pub(super) fn samples() -> Vec<(String, Down)> {
-    let refused = || PeerError::NotOwner { epoch: Epoch::new(2, 9) };
+    let rejected = || PeerError::NotOwner { epoch: Epoch::new(2, 9) };
     let samples = [
         Down::Attached(Seq(41)),
         Down::Answer { tag: 300, result: Ok(a_receipt()) },
-        Down::Answer { tag: 301, result: Err(refused()) },
+        Down::Answer { tag: 301, result: Err(rejected()) },
         Down::event(&an_event()),
         Down::Typing { party: PartyId(2), agent: None, on: true, preview: Some("hel".into()) },
         Down::Ended { resume: true },
         Down::Agent(an_agent_event()),
         Down::Opened,
         Down::AgentEnded,
-        Down::Refused(refused()),
+        Down::Rejected(rejected()),
         Down::Original(an_original()),
         Down::Alert(an_alert().into()),
     ];
@@ -125,7 +125,7 @@ fn a_delivery_round_trips() {
 #[test]
 fn the_response_to_an_opening_is_not_a_delivery() {
     assert!(Down::Attached(Seq(1)).into_delivery(SESSION).unwrap().is_none());
-    assert!(Down::Refused(PeerError::Stale { seq: Seq(1) }).into_delivery(SESSION).unwrap().is_none());
+    assert!(Down::Rejected(PeerError::Stale { seq: Seq(1) }).into_delivery(SESSION).unwrap().is_none());
 }
 
 #[test]

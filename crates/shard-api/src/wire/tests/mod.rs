@@ -10,7 +10,7 @@ mod feeds;
 mod golden;
 mod leaves;
 mod notes;
-mod refusals;
+mod rejections;
 mod streams;
 
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
 use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
-use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::AgentInput;
 use holdfast_conversation::session::event::ReservationCommand;
 use holdfast_conversation::session::input::{FromAgent, ReservationReply};
@@ -13,7 +13,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::leaves::*;
-use super::refusals::{agent_refusal, known};
+use super::rejections::{agent_rejection, known};
 use super::{covers, kinds, round_trips};
 use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
@@ -104,7 +104,7 @@ fn seek() -> impl Strategy<Value = Box<RoutingRequest>> {
 }
 
 fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
-    let result = prop_oneof![Just(Ok(())), agent_refusal().prop_map(Err)];
+    let result = prop_oneof![Just(Ok(())), agent_rejection().prop_map(Err)];
     prop_oneof![
         (session(), seek()).prop_map(|(session, seek)| MatchmakerNote::Seek(session, seek)),
         (session(), option::of(seq()))
@@ -219,7 +219,7 @@ fn for_the_desk() -> [MatchmakerNote; 8] {
         load: 0,
         capacity: 0,
     };
-    let refusal = AgentRefusal::Malformed { field: known()[1], wants: known()[3] };
+    let rejection = AgentRejection::Malformed { field: known()[1], wants: known()[3] };
     [
         MatchmakerNote::Seek(SESSION, seek),
         MatchmakerNote::Unseek(SESSION, None),
@@ -228,7 +228,7 @@ fn for_the_desk() -> [MatchmakerNote; 8] {
         announce(0, true, 3),
         MatchmakerNote::Gone(ann()),
         MatchmakerNote::Answered(RESERVATION, Ok(())),
-        MatchmakerNote::Answered(RESERVATION, Err(refusal)),
+        MatchmakerNote::Answered(RESERVATION, Err(rejection)),
     ]
 }
 

@@ -7,7 +7,7 @@ use futures_util::future::{Either, join, join_all, select};
 use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId};
 use holdfast_conversation::contact::{ContactErased, ContactErasure, ContactRequest, Conversation};
 use holdfast_conversation::session::Head;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
@@ -51,12 +51,12 @@ impl NodeEraser {
             act: Act::StopForErasure,
         };
         match (self.send)(Request::Change { who: who.clone(), session, ask }).await {
-            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::Erased)) => {}
-            Err(RequestError::Refused(Refusal::NoSession)) => return Ok(Stopped::Empty),
+            Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::Erased)) => {}
+            Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(Stopped::Empty),
             // An id without events has no service either.
-            Err(error @ RequestError::Refused(Refusal::Malformed { field: "service", .. })) => {
+            Err(error @ RequestError::Rejected(Rejection::Malformed { field: "service", .. })) => {
                 return match (self.send)(Request::Summary { session, who }).await {
-                    Err(RequestError::Refused(Refusal::NoSession)) => Ok(Stopped::Empty),
+                    Err(RequestError::Rejected(Rejection::NoSession)) => Ok(Stopped::Empty),
                     _ => Err(error),
                 };
             }

@@ -3,7 +3,7 @@
 use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email::{self, AUTOMATIC_EMAILS};
 use holdfast_conversation::session::event::Actor;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
@@ -63,10 +63,13 @@ impl Inbox {
     }
 
     /// The summary, or why the conversation has none.
-    pub(super) async fn look_up(&self, session: SessionId) -> Result<Result<Summary, Refusal>, RequestError> {
+    pub(super) async fn look_up(
+        &self,
+        session: SessionId,
+    ) -> Result<Result<Summary, Rejection>, RequestError> {
         let who = Principal::of(Actor::System);
         match (self.send)(Request::Summary { session, who }).await {
-            Err(RequestError::Refused(refusal)) => Ok(Err(refusal)),
+            Err(RequestError::Rejected(rejection)) => Ok(Err(rejection)),
             response => response?.into_summary().map(Ok),
         }
     }

@@ -51,7 +51,7 @@ impl Inbox {
         let ask = ActRequest { by: Actor::System, id, after: None, act };
         match (self.send)(Request::Change { who, session: source.id, ask }).await {
             Ok(_) => Ok(true),
-            Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(false),
+            Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(false),
             Err(error) => Err(error),
         }
     }

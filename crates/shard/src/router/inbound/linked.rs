@@ -4,7 +4,7 @@
 use futures_util::future::BoxFuture;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, Correction, LinkKind, Linked};
 use holdfast_conversation::session::input::{Act, ActRequest};
@@ -126,9 +126,9 @@ impl Inbox {
         for _ in 0..STEPS_MAX {
             let who = Principal::of(Actor::System);
             match (self.send)(Request::Change { who, session: source, ask: request.clone() }).await {
-                Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped | Refusal::Erased)) => {}
+                Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped | Rejection::Erased)) => {}
                 // A retry would get the same rejection, and hold up the sender's later emails.
-                Ok(_) | Err(RequestError::Refused(_) | RequestError::Quarantined) => break,
+                Ok(_) | Err(RequestError::Rejected(_) | RequestError::Quarantined) => break,
                 Err(_) => return Err(RequestError::Unknown),
             }
             let target = self.summary_of(source).await?.and_then(|summary| summary.head.merged_into());

@@ -30,7 +30,7 @@ use std::future::Future;
 use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     SpamStatus, ThreadState,
@@ -43,8 +43,8 @@ use crate::services::NodeServices;
 
 /// Addresses of one customer that are read; further ones are ignored.
 const ADDRESSES_MAX: usize = 8;
-const BAD_ADDRESS: Refusal =
-    Refusal::Malformed { field: "to", wants: "must have 1 to 320 bytes without control characters" };
+const BAD_ADDRESS: Rejection =
+    Rejection::Malformed { field: "to", wants: "must have 1 to 320 bytes without control characters" };
 
 /// One channel, for the duration of one call.
 #[derive(Clone)]
@@ -180,16 +180,16 @@ fn with_inbox<T: Send + 'static, F: Future<Output = Result<T, RequestError>> + S
 ) -> Wait<Result<T, RequestError>> {
     match Inbox::new(router, channel) {
         Ok(inbox) => Box::pin(call(inbox)),
-        Err(refusal) => Box::pin(std::future::ready(Err(refusal.into()))),
+        Err(rejection) => Box::pin(std::future::ready(Err(rejection.into()))),
     }
 }
 
 impl Inbox {
-    fn new(router: &impl NodeRouter, name: &str) -> Result<Self, Refusal> {
+    fn new(router: &impl NodeRouter, name: &str) -> Result<Self, Rejection> {
         let node = router.services().clone();
         let center = router.center();
-        let channel = center.configured_channel(name).ok_or(Refusal::NoChannel)?;
-        let unit = center.services.get(&channel.service).ok_or(Refusal::NoChannel)?.unit.clone();
+        let channel = center.configured_channel(name).ok_or(Rejection::NoChannel)?;
+        let unit = center.services.get(&channel.service).ok_or(Rejection::NoChannel)?.unit.clone();
         let book = AddressBook::new(node.rows.clone(), node.hasher.clone());
         let kind = channel.kind();
         let service = channel.service.clone();

@@ -5,7 +5,7 @@ use futures_util::future::try_join_all;
 use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::event::ChannelEventKind;
-use holdfast_conversation::session::{Head, Refusal, email};
+use holdfast_conversation::session::{Head, Rejection, email};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::{RequestError, Summary};
 
@@ -103,7 +103,7 @@ impl Inbox {
                     quoted.threads.insert(summary.head.first_of_thread());
                     parents.extend(Parent::of(summary).filter(|_| may_join || named == Some(session)));
                 }
-                Err(Refusal::Erased) => {
+                Err(Rejection::Erased) => {
                     let stub = self.node.contacts().stub(session).await.map_err(|_| RequestError::Unknown)?;
                     quoted.threads.extend(stub.as_ref().map(Head::first_of_thread));
                     let erased = self.node.fingerprints().erased(session).await;

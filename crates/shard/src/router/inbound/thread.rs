@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email::PREVIOUS_AGENT;
 use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
@@ -104,7 +104,7 @@ impl Inbox {
         let who = Principal::of(Actor::System);
         match (self.send)(Request::Summary { who, session: reopened.thread }).await {
             Ok(response) => Ok(response.into_summary()?.head.forwarded_from()),
-            Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
+            Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(None),
             Err(error) => Err(error),
         }
     }
@@ -320,7 +320,7 @@ impl Inbox {
                     Step::Done(Acknowledged::Duplicate(session))
                 }
                 Ok(_) => Step::Done(Acknowledged::Stored(Some(session))),
-                Err(RequestError::Refused(refusal)) => rejected(refusal)?,
+                Err(RequestError::Rejected(rejection)) => rejected(rejection)?,
                 Err(error) => return Err(error),
             };
             if let ChannelEventKind::Unsend { of } = &submission.event.kind
@@ -338,20 +338,20 @@ impl Inbox {
 }
 
 /// Only a rejection of the content is permanent. After any other, the provider must redeliver the event.
-fn rejected(refusal: Refusal) -> Result<Step, RequestError> {
+fn rejected(rejection: Rejection) -> Result<Step, RequestError> {
     let dropped = |why| Ok(Step::Done(Acknowledged::Dropped(why)));
-    match refusal {
-        Refusal::Redirect(redirect) => Ok(Step::Redirect(*redirect)),
-        Refusal::NoSession => Ok(Step::Missing),
-        Refusal::Erased => dropped(DropReason::Erased),
-        Refusal::Stopped | Refusal::NoMessage => dropped(DropReason::Unmatched),
+    match rejection {
+        Rejection::Redirect(redirect) => Ok(Step::Redirect(*redirect)),
+        Rejection::NoSession => Ok(Step::Missing),
+        Rejection::Erased => dropped(DropReason::Erased),
+        Rejection::Stopped | Rejection::NoMessage => dropped(DropReason::Unmatched),
         // The owner may not have loaded the configuration that this node has.
-        Refusal::Malformed { field: "service", .. } => Err(RequestError::Unknown),
+        Rejection::Malformed { field: "service", .. } => Err(RequestError::Unknown),
         // An owner of the previous release has lower limits, until it is replaced.
-        Refusal::TooLarge { field, limit } if PREVIOUS_LIMITS.contains(&(field, limit)) => {
+        Rejection::TooLarge { field, limit } if PREVIOUS_LIMITS.contains(&(field, limit)) => {
             Err(RequestError::Unknown)
         }
-        Refusal::Malformed { .. } | Refusal::TooLarge { .. } | Refusal::NotAllowed => {
+        Rejection::Malformed { .. } | Rejection::TooLarge { .. } | Rejection::NotAllowed => {
             dropped(DropReason::Rejected)
         }
         _ => Err(RequestError::Unknown),
@@ -364,7 +364,7 @@ mod tests {
 
     #[test]
     fn a_message_above_the_limits_of_an_older_owner_is_delivered_again() {
-        let step = |field, limit| rejected(Refusal::TooLarge { field, limit });
+        let step = |field, limit| rejected(Rejection::TooLarge { field, limit });
         assert!(matches!(step("text", 131_072), Err(RequestError::Unknown)));
         assert!(matches!(step("files", 32), Err(RequestError::Unknown)));
         assert!(matches!(step("text", 524_288), Ok(Step::Done(Acknowledged::Dropped(DropReason::Rejected)))));

@@ -13,7 +13,7 @@ use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::messages::ReplySink;
 use holdfast_shard_api::api::nodes::{Method, Owner};
 use holdfast_shard_api::api::place;
@@ -246,7 +246,7 @@ impl SessionStream {
                 match self.search.local.submit((self.who.clone(), *session), ask, to) {
                     Ok(()) => true,
                     Err(Missed::NotOwner) => false,
-                    Err(Missed::Refused(error)) => {
+                    Err(Missed::Rejected(error)) => {
                         state.unanswered.remove(at);
                         self.to.put(Delivery::Answer { tag, result: Err(error) });
                         true
@@ -300,7 +300,7 @@ impl SessionStream {
         };
         match result {
             Ok(seq) => self.attached(Ok(seq)),
-            Err(Missed::Refused(error)) => self.attached(Err(error)),
+            Err(Missed::Rejected(error)) => self.attached(Err(error)),
             Err(Missed::NotOwner) => self.lost(route_number).await,
         }
     }
@@ -333,7 +333,7 @@ impl SessionStream {
     /// Retries an attach request if the owner has fewer events than the connection has already seen. Such an
     /// owner may have been evicted and not have noticed yet. Returns whether a retry was scheduled.
     fn is_stale(self: &Arc<Self>, result: &Result<Seq, RequestError>) -> bool {
-        if !matches!(result, Err(RequestError::Refused(Refusal::Stale { .. }))) {
+        if !matches!(result, Err(RequestError::Rejected(Rejection::Stale { .. }))) {
             return false;
         }
         let mut state = self.state.lock();

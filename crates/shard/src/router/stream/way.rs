@@ -183,7 +183,7 @@ impl SessionStream {
         match frame {
             wire::Down::Opened => {}
             wire::Down::Attached(seq) => self.attached(Ok(seq)),
-            wire::Down::Refused(why) => self.attached(Err(why.into())),
+            wire::Down::Rejected(why) => self.attached(Err(why.into())),
             wire::Down::Answer { tag, result } => self.answered(tag, result.map_err(RequestError::from)),
             frame => match frame.into_delivery(self.session()) {
                 Ok(Some(delivery)) => self.deliver(delivery),

@@ -2,7 +2,7 @@
 
 use futures_util::future::join;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{DeliveryReason, EventKind, ReceiptStatus};
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::RecordQuery;
@@ -117,7 +117,7 @@ fn a_waiting_message_can_be_canceled_but_not_one_that_is_being_sent() {
         let second = reply(&node, id, "second").await;
         reply(&node, id, "third").await;
         world.calls(1, 0).await;
-        assert_eq!(cancel(stuck).await, Err(Refusal::AlreadySent.into()));
+        assert_eq!(cancel(stuck).await, Err(Rejection::AlreadySent.into()));
         assert!(!accepted(&cancel(second).await).1 && accepted(&cancel(second).await).1);
         world.receiver.hold(false);
         world.until("the cancellation", 0, async || cancel(stuck).await.is_ok()).await;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_base::types::{Audience, JournalId, Seq, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{CharRange, DeliveryReason, MessageRedacted};
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
@@ -119,9 +119,9 @@ fn concurrent_rewrites_of_one_record_all_take_effect() {
         world.until("the record", 500, async || is_archived(&node, id).await).await;
         let own = auditor();
         let other = Principal { units: vec!["other".into()], ..auditor() };
-        assert_eq!(redact(&node, &other, id, seq, 0, 9).await, Err(Refusal::NoSession.into()));
-        assert_eq!(redact(&node, &customer(), id, seq, 0, 9).await, Err(Refusal::NotAllowed.into()));
-        assert_eq!(redact(&node, &own, id, 999, 0, 9).await, Err(Refusal::NoMessage.into()));
+        assert_eq!(redact(&node, &other, id, seq, 0, 9).await, Err(Rejection::NoSession.into()));
+        assert_eq!(redact(&node, &customer(), id, seq, 0, 9).await, Err(Rejection::NotAllowed.into()));
+        assert_eq!(redact(&node, &own, id, 999, 0, 9).await, Err(Rejection::NoMessage.into()));
         let all = join_all([0, 2, 4, 6].map(|at| redact(&node, &own, id, seq, at, at + 1))).await;
         assert!(all.iter().all(Result::is_ok), "{all:?}");
         seq

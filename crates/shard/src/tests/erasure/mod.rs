@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, ContactId, JournalId, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::Notice;
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
@@ -33,7 +33,7 @@ use crate::{Shards, start};
 /// The text that must not survive.
 const CANARY: &str = "canary";
 const FILE_KEY: u128 = 7;
-const ERASED: RequestError = RequestError::Refused(Refusal::Erased);
+const ERASED: RequestError = RequestError::Rejected(Rejection::Erased);
 
 /// A file store that records its deletions.
 #[derive(Default)]

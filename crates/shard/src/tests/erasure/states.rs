@@ -4,7 +4,7 @@ use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionI
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_conversation::session::event::Park;
 use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Head, Refusal, Session};
+use holdfast_conversation::session::{Head, Rejection, Session};
 use holdfast_shard_api::api::background::erasure::Stopped;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::request::Request;
@@ -22,7 +22,7 @@ use crate::tests::delivery::until;
 use crate::tests::harness::{accepted, auditor, customer, live, session, staff};
 use crate::tests::poison::POISON;
 
-const OPEN: Result<Marker, RequestError> = Err(RequestError::Refused(Refusal::SessionOpen));
+const OPEN: Result<Marker, RequestError> = Err(RequestError::Rejected(Rejection::SessionOpen));
 
 #[test]
 fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full() {
@@ -34,7 +34,7 @@ fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full
         owner.node.router.attach(customer(), id, Seq(0), mailbox).await.unwrap();
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
         let forged = owner.node.ask(&auditor(), id, ("stop", None, Act::StopForErasure)).await;
-        assert_eq!(forged, Err(Refusal::NotAllowed.into()));
+        assert_eq!(forged, Err(Rejection::NotAllowed.into()));
         assert!(owner.store.find(CANARY).await.contains(&Table::Journal));
 
         owner.connection.fill();
@@ -47,7 +47,7 @@ fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full
         assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Erased));
         assert_eq!(owner.node.router.summary(staff("ann"), id).await.err(), Some(ERASED));
         let stranger = Principal { units: vec!["other".into()], ..auditor() };
-        assert_eq!(owner.node.router.summary(stranger, id).await.err(), Some(Refusal::NoSession.into()));
+        assert_eq!(owner.node.router.summary(stranger, id).await.err(), Some(Rejection::NoSession.into()));
         assert_eq!(owner.eraser.purge_search().await.purged, ["one"]);
     });
 }

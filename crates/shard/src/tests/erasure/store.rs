@@ -8,8 +8,8 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use parking_lot::Mutex;
 
@@ -102,7 +102,7 @@ impl Rows for Store {
         if batch.mutations.is_empty() { Box::pin(std::future::ready(Ok(()))) } else { self.rows.write(batch) }
     }
 
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         None
     }
 

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_conversation::session::event::{Event, EventKind};
 use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Phase, Refusal};
+use holdfast_conversation::session::{Phase, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::runtime::Real;
@@ -151,7 +151,8 @@ impl Inbox {
         until(async || {
             let page = self.node.router.page(auditor(), session, Default::default(), 1).await.unwrap();
             let attached = || self.node.router.attach(auditor(), session, page.next, to.clone());
-            page.phase == Phase::Stopped && attached().await == Err(RequestError::Refused(Refusal::Stopped))
+            page.phase == Phase::Stopped
+                && attached().await == Err(RequestError::Rejected(Rejection::Stopped))
         })
         .await;
     }

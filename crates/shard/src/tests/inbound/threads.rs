@@ -4,7 +4,7 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_base::types::{ContactId, JournalId, PartyId, SessionId};
 use holdfast_conversation::contact::{ChannelAddress, Identifier};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{Event, EventKind};
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::RequestError;
@@ -193,7 +193,7 @@ fn a_channel_number_meets_the_contact_with_that_phone_number() {
 fn a_channels_customer_is_never_away_and_no_token_stands_for_them() {
     with_inbox(async |inbox| {
         let router = &inbox.node.router;
-        let denied = RequestError::Refused(Refusal::NoSession);
+        let denied = RequestError::Rejected(Rejection::NoSession);
         let session = stored(inbox.send("wa", "m1", text("Hello")).await);
         assert_eq!(inbox.node.say(&customer(), session, ("x", None, "forged")).await, Err(denied.clone()));
         assert_eq!(router.page(customer(), session, Default::default(), 9).await, Err(denied.clone()));
@@ -247,7 +247,7 @@ fn the_next_conversation_inherits_the_reply_window() {
         assert_eq!((origin.position, next.init.reopened.unwrap().reopens), (1, first));
         assert!(origin.history.last_inbound.is_some());
         assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), next.session);
-        assert_eq!(router.prepare_thread("fax", KIM, None).await, Err(Refusal::NoChannel.into()));
+        assert_eq!(router.prepare_thread("fax", KIM, None).await, Err(Rejection::NoChannel.into()));
     });
 }
 

@@ -169,8 +169,8 @@ fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
         let (node, done) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         done.until(&reads(Table::Heads, &day(2), 1)).await;
         let asks = async { node.say(&customer(), nobody, ("m", None, "hello?")).await };
-        let (agent, refused) = join(node.agent("ann"), asks).await;
-        assert!(matches!(refused, Err(RequestError::Refused(_))), "{refused:?}");
+        let (agent, rejected) = join(node.agent("ann"), asks).await;
+        assert!(matches!(rejected, Err(RequestError::Rejected(_))), "{rejected:?}");
         assert!(agent.held.contains_key(&RESERVATION), "expected the reservation among {:?}", agent.held);
     });
 }

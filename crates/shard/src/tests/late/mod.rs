@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::place;
 use holdfast_store::store::journal::lists::{ListPosition, list, stamp};
@@ -79,8 +79,8 @@ fn one_open_one_ended(
 fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [open, ended]: [SessionId; 2], order: Vec<(Nth, Nth)>) {
     live(async {
         let (node, _) = next_owner(clock, disk, Faults { order, ..Faults::default() }).await;
-        let refused = node.say(&customer(), ended, ("late", None, "hello?")).await;
-        assert_eq!(refused, Err(RequestError::Refused(Refusal::Stopped)));
+        let rejected = node.say(&customer(), ended, ("late", None, "hello?")).await;
+        assert_eq!(rejected, Err(RequestError::Rejected(Rejection::Stopped)));
         until((&node, 0), |_, ids| ids.iter().eq([&open])).await;
     });
 }

@@ -8,8 +8,8 @@ use holdfast_store::runtime::watch;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 use crate::start;
@@ -93,7 +93,7 @@ impl Slow {
 }
 
 impl Rows for Slow {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.inner.admits()
     }
 
@@ -119,8 +119,8 @@ impl Rows for Slow {
         let done = self.done.clone();
         Box::pin(async move {
             turn.await;
-            let refused = Err(WriteError::Refused(Refused::Busy));
-            let result = if fails { refused } else { inner.write(batch).await };
+            let rejected = Err(WriteError::Rejected(WriteRejection::Busy));
+            let result = if fails { rejected } else { inner.write(batch).await };
             done.0.send_modify(|done| done.extend(wrote));
             result
         })

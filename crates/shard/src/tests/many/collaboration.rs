@@ -5,7 +5,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
 use holdfast_conversation::agent::PULL_TIMEOUT;
 use holdfast_conversation::agent::event::{AgentAct, Stage};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::{Principal, RequestError, capacity};
@@ -170,7 +170,7 @@ fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
         for who in [staff("ann"), staff("ben")] {
             let request =
                 ActRequest { by: who.by.clone(), id: MessageId("pull".into()), after: None, act: pull().1 };
-            let Err(RequestError::Refused(Refusal::NeedsCapacity(demand))) =
+            let Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) =
                 here.router.ask(who.clone(), id, request.clone()).await
             else {
                 panic!("a valid pull asks for capacity");
@@ -179,7 +179,7 @@ fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
         }
         let results = futures_util::future::join_all(checked).await;
         let lost = results.iter().position(Result::is_err).expect("one loses");
-        assert_eq!(results[lost], Err(Refusal::AlreadyAssigned.into()));
+        assert_eq!(results[lost], Err(Rejection::AlreadyAssigned.into()));
         assert_eq!(assignments(&here, id).await, [(["ben", "ann"][lost].to_owned(), Via::Pull)]);
         holds(&here, ["ben", "ann"][lost], &[Stage::Engaged]).await;
         holds(&here, ["ann", "ben"][lost], &[Stage::Reserved]).await;

@@ -11,7 +11,7 @@ use holdfast_conversation::session::event::{
     Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
 use holdfast_conversation::session::input::{Act, ActRequest, FromAgent};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::nodes::{Method, Peers as _};
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::Request;
@@ -237,9 +237,9 @@ async fn call(edge: &Edge, node: &str, call: &Request) -> Answer {
     Answer::decode(&answer).expect("the response must be valid")
 }
 
-fn refused(answer: &Answer, of: &str) {
-    let refusal = Answer(Err(PeerError::Refused(Refusal::NotAllowed.into())));
-    assert_eq!(*answer, refusal, "{of}");
+fn rejected(answer: &Answer, of: &str) {
+    let rejection = Answer(Err(PeerError::Rejected(Rejection::NotAllowed.into())));
+    assert_eq!(*answer, rejection, "{of}");
 }
 
 fn ann() -> AgentId {
@@ -265,7 +265,7 @@ fn an_edge_cannot_make_staff_requests() {
             ("the store", Request::StoreAnswers),
             ("a hand-over", Request::Recovered { shard: 0, epoch: Epoch(1) }),
         ] {
-            refused(&call(&edge, "a", &asks).await, of);
+            rejected(&call(&edge, "a", &asks).await, of);
         }
         let note =
             PeerNote::Session(id, ann(), FromAgent::GaveUp { reservation: ReservationId(1), agent: ann() });
@@ -298,10 +298,10 @@ fn an_edge_can_act_only_as_a_customer() {
             let by = who.by.clone();
             let asks =
                 Request::Change { who: who.clone(), session: id, ask: asked(by, "x", text_message("x")) };
-            refused(&call(&edge, "a", &asks).await, &of);
+            rejected(&call(&edge, "a", &asks).await, &of);
             let page = Request::Page { who: who.clone(), session: id, from: Seq(0), limit: 9 };
-            refused(&call(&edge, "a", &page).await, &of);
-            refused(&call(&edge, "a", &Request::Summary { who: who.clone(), session: id }).await, &of);
+            rejected(&call(&edge, "a", &page).await, &of);
+            rejected(&call(&edge, "a", &Request::Summary { who: who.clone(), session: id }).await, &of);
             let opening =
                 StreamOpen { token: 8, epoch: 0, open: Open::Session { who, session: id }.encode() };
             assert!(
@@ -334,7 +334,7 @@ fn an_edge_can_act_only_as_a_customer() {
             let who = if by == Actor::System { system.clone() } else { customer() };
             let of = format!("{act:?}");
             let asks = Request::Change { who, session: id, ask: asked(by, "x", act) };
-            refused(&call(&edge, "a", &asks).await, &of);
+            rejected(&call(&edge, "a", &asks).await, &of);
         }
         // Joining by invitation is the only act that an edge may send without a party.
         let join = Act::Join {
@@ -362,12 +362,12 @@ fn an_edge_cannot_use_an_agents_party_id() {
         accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
         let as_ann = Principal { by: Actor::Party(party), ..customer() };
         let outcome = ask(&edge, as_ann.clone(), id, ("x", text_message("it is I"))).await;
-        assert_eq!(outcome, Err(Refusal::NoSession.into()));
+        assert_eq!(outcome, Err(Rejection::NoSession.into()));
         let paged = edge.router.page(as_ann.clone(), id, Seq(0), 100).await;
-        assert_eq!(paged, Err(Refusal::NoSession.into()));
+        assert_eq!(paged, Err(Rejection::NoSession.into()));
         let (mailbox, _inbox) = Mailbox::open(8);
         let attached = edge.router.attach(as_ann, id, Seq(0), mailbox).await;
-        assert_eq!(attached, Err(Refusal::NoSession.into()));
+        assert_eq!(attached, Err(Rejection::NoSession.into()));
         let own =
             edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer's read must succeed");
         let whispered =
@@ -407,14 +407,14 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
         let act = Act::Create { init: init.clone(), customer: nick.clone(), text: text.clone() };
         assert_eq!(
             ask(&edge, customer(), session(2), ("create", act)).await,
-            Err(Refusal::NotAllowed.into())
+            Err(Rejection::NotAllowed.into())
         );
         init.service = "support".into();
         init.creator = Actor::Staff(ann());
         let act = Act::Create { init, customer: nick, text };
         assert_eq!(
             ask(&edge, customer(), session(3), ("create", act)).await,
-            Err(Refusal::NotAllowed.into())
+            Err(Rejection::NotAllowed.into())
         );
         drop(store);
     });
@@ -446,7 +446,7 @@ fn requests_on_an_edges_stream_are_checked_too() {
                 .await
                 .expect("the frame must be accepted");
             let answer: Bytes = stream.next().await.expect("the node must respond");
-            let result = Err(PeerError::Refused(Refusal::NotAllowed.into()));
+            let result = Err(PeerError::Rejected(Rejection::NotAllowed.into()));
             assert_eq!(Down::decode(&answer), Ok(Down::Answer { tag, result }));
         }
     });
@@ -466,7 +466,7 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         assert!(edge.router.center().services["support"].asynchronous.reopens());
         accepted(&ask(&edge, customer(), first, ("create", create_act())).await);
         let reopen = || Request::Reopen { session: first, party: PartyId(1) };
-        assert_eq!(edge.router.send(reopen()).await, Err(Refusal::SessionOpen.into()));
+        assert_eq!(edge.router.send(reopen()).await, Err(Rejection::SessionOpen.into()));
         let mut last = first;
         for _ in 0..3 {
             accepted(&ask(&edge, customer(), last, ("bye", Act::Close)).await);
@@ -490,6 +490,6 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
         let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
         let denied = ask(&edge, customer(), session(77_777), ("create", create)).await;
-        assert_eq!(denied, Err(Refusal::NotAllowed.into()));
+        assert_eq!(denied, Err(Rejection::NotAllowed.into()));
     });
 }

@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId, MessageId, Seq, SessionId};
 use holdfast_conversation::session::event::{Actor, EventKind};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::{Delivery, Mailbox, RequestError};
 use holdfast_store::runtime::mpsc;
@@ -303,14 +303,14 @@ fn a_client_ahead_of_the_journal_is_rejected_quickly() {
             let here = node(&members[0], &store);
             accepted(&here.create(id).await);
             let result = here.say(&customer(), id, ("m", Some(1_000), "hello")).await;
-            assert_eq!(result, Err(Refusal::Rewound.into()), "{owner}");
+            assert_eq!(result, Err(Rejection::Rewound.into()), "{owner}");
             let (mailbox, _inbox) = Mailbox::open(1);
             let followed = members[0].router.attach(customer(), id, Seq(1_000), mailbox).await;
-            assert_eq!(followed, Err(Refusal::Rewound.into()), "{owner}");
+            assert_eq!(followed, Err(Rejection::Rewound.into()), "{owner}");
             let read = members[0].router.page(customer(), id, Seq(1_000), 10).await;
             assert_eq!(
                 read.expect_err("a seq beyond the journal must be rejected"),
-                Refusal::Rewound.into(),
+                Rejection::Rewound.into(),
                 "{owner}"
             );
         }

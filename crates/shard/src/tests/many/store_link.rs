@@ -12,8 +12,8 @@ use holdfast_base::types::SessionId;
 use holdfast_store::runtime::{Real, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use parking_lot::Mutex;
 
@@ -153,7 +153,7 @@ fn is_about(mutation: &Mutation, id: SessionId) -> bool {
 }
 
 impl Rows for StoreLink {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.store.admits()
     }
 

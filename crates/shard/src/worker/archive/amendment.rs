@@ -9,7 +9,7 @@ use holdfast_base::types::{JournalId, SessionId};
 use holdfast_conversation::session::event::{Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest, Input};
 use holdfast_conversation::session::redaction::Redactions;
-use holdfast_conversation::session::{Presence, Refusal, Session};
+use holdfast_conversation::session::{Presence, Rejection, Session};
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::config::former::Wanted;
@@ -85,7 +85,7 @@ impl Worker {
                     if request.act.may_follow_stop() =>
                 {
                     if !in_units(&session, &who) {
-                        reply.give(Err(Refusal::NoSession.into()));
+                        reply.give(Err(Rejection::NoSession.into()));
                         continue;
                     }
                     journals.reload(Key::Session(session.id()), waiting.collect());
@@ -174,14 +174,14 @@ impl Worker {
     fn decide_late(&self, amendment: &Amendment) -> Result<(Vec<Event>, u32), RequestError> {
         let Amendment { session, request, .. } = amendment;
         let now = self.wall_clock().max(session.last_at());
-        let place = self.shared.centers.place(session.service(), false, now).ok_or(Refusal::Stopped)?;
+        let place = self.shared.centers.place(session.service(), false, now).ok_or(Rejection::Stopped)?;
         let rules = self.rules(&place, self.clock_offset);
         let input = Input::Request(request.clone());
         let decide = || session.decide(&mut Presence::default(), &input, &rules, now);
         let decision = catch_unwind(AssertUnwindSafe(decide)).map_err(|_| RequestError::Quarantined)??;
         let levels = decision.drafts.iter().map(|draft| <EventKind as Row<Store>>::level(&draft.what));
         if let Some(required) = levels.max().filter(|required| *required > rules.center.level) {
-            return Err(Refusal::LevelTooLow { required }.into());
+            return Err(Rejection::LevelTooLow { required }.into());
         }
         self.has_space()?;
         let seqs = std::iter::successors(Some(session.seq().next()), |seq| Some(seq.next()));
@@ -283,7 +283,7 @@ async fn redacted_parts(
     let id = JournalId::Session(session);
     let redactions = Redactions::from(redaction.clone());
     let part = rewritten_part(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
-    let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Refusal::NoMessage)?;
+    let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Rejection::NoMessage)?;
     let others = parts_without_html(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
     let mut parts = others.map_err(|_| RequestError::Unknown)?;
     parts.push(part);

@@ -147,9 +147,9 @@ impl Worker {
         };
         let act = act.normalized();
         if let (Act::Turn { acts, done, .. }, Some(session)) = (&act, journal.session())
-            && let Err(refusal) = session.check_turn(acts, done.as_deref(), &self.center)
+            && let Err(rejection) = session.check_turn(acts, done.as_deref(), &self.center)
         {
-            log_failure(session, &format!("invalid response: {refusal}"));
+            log_failure(session, &format!("invalid response: {rejection}"));
         }
         let id = MessageId(format!("outside-{:032x}", self.shared.runtime.random()));
         self.deliver(journals, key, PendingInput::internal(Actor::System, id, act));

@@ -150,7 +150,7 @@ impl PendingInput {
             Self::Session(ToSession::Act(_, _, reply)) | Self::Agent(ToAgent::Act(_, _, reply)) => {
                 reply.give(Err(error));
             }
-            Self::Session(ToSession::Query(_, query)) => query.refuse(error),
+            Self::Session(ToSession::Query(_, query)) => query.reject(error),
             Self::Agent(ToAgent::Summary(reply)) => drop(reply.send(Err(error))),
             Self::Agent(ToAgent::Attach(_, _, reply)) => drop(reply.send(Err(error))),
             // These inputs need no error: state machines resend messages that get no response, and a closed

@@ -18,7 +18,7 @@ use holdfast_base::types::{JournalId, Seq};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{Actor, Event, EventKind};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Phase, Reader, Refusal, Session};
+use holdfast_conversation::session::{Phase, Reader, Rejection, Session};
 use holdfast_shard_api::api::messages::{Query, ToSession};
 use holdfast_shard_api::api::{
     AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError,
@@ -46,7 +46,7 @@ impl Worker {
         }
         let reader = match reader(journal, &who, &center) {
             Ok(reader) => reader,
-            Err(refusal) => return query.refuse(refusal.into()),
+            Err(rejection) => return query.reject(rejection.into()),
         };
         if query.from() > journal.window.last() && !journal.gauge.is_quarantined() {
             return self.reject_caller_ahead(journal, CallerAhead::Query(query));
@@ -80,13 +80,13 @@ impl Worker {
     fn query_unpublished(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.gauge.is_quarantined() {
             // None of the events that this owner could read is known to be final.
-            query.refuse(RequestError::Quarantined);
+            query.reject(RequestError::Quarantined);
         } else if journal.window.last() > Seq(0) {
             Self::hold_query(journal, who, query);
         } else if query.from() > Seq(0) {
             self.reject_caller_ahead(journal, CallerAhead::Query(query));
         } else {
-            query.refuse(Refusal::NoSession.into());
+            query.reject(Rejection::NoSession.into());
         }
     }
 
@@ -103,7 +103,7 @@ impl Worker {
     /// Holds a query until the next publication.
     fn hold_query(journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.held.len() >= limits::SESSION_HELD {
-            query.refuse(shed("session_queue"));
+            query.reject(shed("session_queue"));
         } else {
             journal.held.push_back(PendingInput::Session(ToSession::Query(who, query)));
         }
@@ -120,7 +120,7 @@ impl Worker {
         let published = journal.readable();
         // The machine of a quarantined session has not applied everything that was published.
         if from > published && journal.gauge.is_quarantined() {
-            return Err(Refusal::Stale { known: published }.into());
+            return Err(Rejection::Stale { known: published }.into());
         }
         if !journal.recent_covers(from) || needs_page_after(journal, &who, from) {
             return Err(RequestError::Behind);
@@ -193,7 +193,7 @@ impl Worker {
         let published = journal.readable();
         let phase = shown_phase(journal);
         if from > published {
-            let _ = reply.send(Err(Refusal::Stale { known: published }.into()));
+            let _ = reply.send(Err(Rejection::Stale { known: published }.into()));
             return;
         }
         let now = self.time_of(journal);
@@ -322,8 +322,8 @@ impl Worker {
             ToSession::Query(who, query) => {
                 let reader = in_unit_reader(&session, &who, &self.shared.centers.current());
                 match (query, reader) {
-                    (query, Err(refusal)) => query.refuse(refusal.into()),
-                    (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Refusal::Stopped.into()))),
+                    (query, Err(rejection)) => query.reject(rejection.into()),
+                    (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Rejection::Stopped.into()))),
                     (Query::Summary(reply), Ok(reader)) => {
                         self.send_summary(Ok(summary::of_record(&session, &reader)), &who.by, reply);
                     }
@@ -363,15 +363,15 @@ pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
     }
 }
 
-fn in_unit_reader(session: &Session, who: &Principal, center: &Center) -> Result<Reader, Refusal> {
+fn in_unit_reader(session: &Session, who: &Principal, center: &Center) -> Result<Reader, Rejection> {
     if !in_units(session, who) {
-        return Err(Refusal::NoSession);
+        return Err(Rejection::NoSession);
     }
     session.reader_in(center, &who.by, who.is_supervisor())
 }
 
-fn reader(journal: &OpenJournal, who: &Principal, center: &Center) -> Result<Reader, Refusal> {
-    let session = journal.session().ok_or(Refusal::NoSession)?;
+fn reader(journal: &OpenJournal, who: &Principal, center: &Center) -> Result<Reader, Rejection> {
+    let session = journal.session().ok_or(Rejection::NoSession)?;
     Ok(in_unit_reader(session, who, center)?.as_of(journal.readable()))
 }
 

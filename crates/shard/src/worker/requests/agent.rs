@@ -4,7 +4,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use holdfast_base::types::{Invitation, Seq, SessionId};
 use holdfast_conversation::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
-use holdfast_conversation::agent::{AgentDraft, AgentReceipt, AgentRefusal};
+use holdfast_conversation::agent::{AgentDraft, AgentReceipt, AgentRejection};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::{Delivery, Receipt, RequestError};
 use holdfast_shard_api::history::reading::HeldBefore;
@@ -22,8 +22,8 @@ impl Worker {
             ToAgent::Errand(session, input) => self.on_session_message(journal, session, input),
             ToAgent::Reserve(reservation, input) => match self.decide_with_deadline(journal, input) {
                 Ok(_) => self.reply_when_published(journal, AfterPublish::Reserved(reservation)),
-                Err(refusal) => {
-                    self.notify_matchmaker(ToMatchmaker::Answered(reservation, Err(refusal)));
+                Err(rejection) => {
+                    self.notify_matchmaker(ToMatchmaker::Answered(reservation, Err(rejection)));
                 }
             },
             ToAgent::Reply(reservation, answer) => {
@@ -54,8 +54,8 @@ impl Worker {
     fn on_pull(&mut self, journal: &mut OpenJournal, input: &AgentInput, pull: &Pull, reply: Reply) {
         let before = journal.window.last();
         let result = self.decide_agent(journal, input).and_then(|_| {
-            let Machine::Agent(day, _) = &journal.machine else { return Err(AgentRefusal::Ended) };
-            let known = day.held().get(&pull.reservation(day.agent())).ok_or(AgentRefusal::Over)?;
+            let Machine::Agent(day, _) = &journal.machine else { return Err(AgentRejection::Ended) };
+            let known = day.held().get(&pull.reservation(day.agent())).ok_or(AgentRejection::Over)?;
             let at = known.held.deadline.moved(self.clock_offset - journal.clock_offset);
             Ok(Receipt { seq: known.by, at, repeated: known.by <= before, party: None, masked: 0 })
         });
@@ -79,7 +79,7 @@ impl Worker {
         let result = self.decide_agent(journal, &input);
         let seq = if journal.window.last() > before { before.next() } else { before };
         let receipt = Receipt { seq, at: self.time_of(journal), repeated: false, party: None, masked: 0 };
-        let result = result.map(|_| receipt).map_err(RequestError::AgentRefused);
+        let result = result.map(|_| receipt).map_err(RequestError::AgentRejected);
         self.reply_when_published(journal, AfterPublish::Reply(reply, result));
     }
 
@@ -87,17 +87,17 @@ impl Worker {
         &mut self,
         journal: &mut OpenJournal,
         input: &AgentInput,
-    ) -> Result<AgentReceipt, AgentRefusal> {
+    ) -> Result<AgentReceipt, AgentRejection> {
         let now = self.time_of(journal);
-        let Machine::Agent(day, presence) = &mut journal.machine else { return Err(AgentRefusal::Ended) };
+        let Machine::Agent(day, presence) = &mut journal.machine else { return Err(AgentRejection::Ended) };
         if journal.gauge.is_quarantined() {
-            return Err(AgentRefusal::Ended);
+            return Err(AgentRejection::Ended);
         }
         let center = self.shared.centers.current();
         let decided = catch_unwind(AssertUnwindSafe(|| day.decide(presence, input, &center, now)));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the agent state machine panicked on an input");
-            return Err(AgentRefusal::Ended);
+            return Err(AgentRejection::Ended);
         };
         let decision = decision?;
         // These only end or carry over what is stored, even if this node has yet to learn of its level.
@@ -106,7 +106,7 @@ impl Worker {
         };
         let events = decision.drafts.iter().map(|draft| &draft.what).filter(adds);
         self.check_level(journal, events, matches!(input, AgentInput::Request { .. }))
-            .map_err(|required| AgentRefusal::LevelTooLow { required })?;
+            .map_err(|required| AgentRejection::LevelTooLow { required })?;
         self.append_agent(journal, decision.drafts, now);
         Ok(decision.receipt)
     }
@@ -116,7 +116,7 @@ impl Worker {
         &mut self,
         journal: &mut OpenJournal,
         mut input: AgentInput,
-    ) -> Result<AgentReceipt, AgentRefusal> {
+    ) -> Result<AgentReceipt, AgentRejection> {
         if let AgentInput::Reserve { deadline, .. }
         | AgentInput::Invite { invitation: Invitation { deadline, .. }, .. } = &mut input
         {

@@ -7,7 +7,7 @@ use holdfast_conversation::session::event::{
     Notice, Redirect, Referenced, following_id,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::rejection::Rejection;
 use holdfast_conversation::session::{NextSend, Phase, Session};
 use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::{Receipt, RequestError};
@@ -110,7 +110,7 @@ impl Worker {
         let shared = self.shared.clone();
         self.wait(async move {
             let found = search_record(&shared, (&session, parts), (&id, &mut event)).await;
-            reply.give(found.and_then(|receipt| receipt.ok_or(Refusal::Stopped.into())));
+            reply.give(found.and_then(|receipt| receipt.ok_or(Rejection::Stopped.into())));
             Completion::Nothing
         });
     }
@@ -173,7 +173,7 @@ fn resolve(
 ) -> Result<(), RequestError> {
     let session = journal.session().ok_or(RequestError::Closing)?;
     if session.phase() == Phase::NotCreated && event.init.is_none() {
-        return Err(Refusal::NoSession.into());
+        return Err(Rejection::NoSession.into());
     }
     let must_wait = event.may_wait && journal.is_sending();
     let mut is_early = false;
@@ -193,7 +193,7 @@ fn resolve(
         }
     }
     if is_early && must_wait {
-        return Err(Refusal::Redirect(Box::new(Redirect::Sending)).into());
+        return Err(Rejection::Redirect(Box::new(Redirect::Sending)).into());
     }
     Ok(())
 }

@@ -19,12 +19,12 @@ use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_conversation::agent::event::AgentInput;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Pull};
 use holdfast_conversation::session::input::{Act, ActRequest, FromAgent, Input};
-use holdfast_conversation::session::{Decision, DecisionContext, Draft, Phase, Refusal, Session};
+use holdfast_conversation::session::{Decision, DecisionContext, Draft, Phase, Rejection, Session};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::history::idempotency;
 use holdfast_store::store::journal::ids::{IdLookup, hash};
-use holdfast_store::store::rows::Refused;
+use holdfast_store::store::rows::WriteRejection;
 
 use self::id_search::Location;
 use self::senders::{authors, canonical, sender};
@@ -131,8 +131,8 @@ impl Worker {
         if journal.gauge.is_quarantined() {
             return reply.give(Err(RequestError::Quarantined));
         }
-        if let Err(refusal) = Self::admit(journal, &who, &request) {
-            return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(refusal)));
+        if let Err(rejection) = Self::admit(journal, &who, &request) {
+            return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(rejection)));
         }
         if request.after.is_some_and(|after| after > journal.window.last()) {
             return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
@@ -182,7 +182,7 @@ impl Worker {
             && !super::read::in_units(session, who)
             && !session.is_email_rating(request)
         {
-            return Err(Refusal::NoSession.into());
+            return Err(Rejection::NoSession.into());
         }
         Ok(())
     }
@@ -225,9 +225,9 @@ impl Worker {
     pub(super) fn has_space(&self) -> Result<(), RequestError> {
         match self.shared.rows.admits() {
             None => Ok(()),
-            Some(Refused::Full) => Err(RequestError::Full),
-            Some(Refused::Busy) => Err(shed("store")),
-            Some(Refused::Closing) => Err(RequestError::Closing),
+            Some(WriteRejection::Full) => Err(RequestError::Full),
+            Some(WriteRejection::Busy) => Err(shed("store")),
+            Some(WriteRejection::Closing) => Err(RequestError::Closing),
         }
     }
 
@@ -291,7 +291,7 @@ impl Worker {
         match (next.message == *seq || joined.contains(seq), next.is_retrying || next.is_unknown) {
             (true, true) if journal.is_sending() => Err(BUSY),
             (true, false) if journal.is_sending() || journal.has_inherited(&next, self.epoch) => {
-                Err(Refusal::AlreadySent.into())
+                Err(Rejection::AlreadySent.into())
             }
             _ => Ok(()),
         }
@@ -328,7 +328,7 @@ impl Worker {
         let begins = session.phase() == Phase::NotCreated;
         let service = init.filter(|_| begins).map_or(session.service(), |init| &init.service).to_owned();
         let Some(place) = self.shared.centers.place(&service, begins, self.wall_clock()) else {
-            return Err(Refusal::Malformed { field: "service", wants: "names an unknown service" }.into());
+            return Err(Rejection::Malformed { field: "service", wants: "names an unknown service" }.into());
         };
         let queues = SessionQueues(&self.shared.queue_stats, &journal.registrations);
         let rules = DecisionContext { queues: &queues, ..self.rules(&place, journal.clock_offset) };
@@ -346,7 +346,7 @@ impl Worker {
         report_template_failures(session, &decision);
         let events = decision.drafts.iter().map(|draft| &draft.what);
         self.check_level(journal, events, matches!(input, Input::Request(_)))
-            .map_err(|required| Refusal::LevelTooLow { required })?;
+            .map_err(|required| Rejection::LevelTooLow { required })?;
         Ok(decision)
     }
 

@@ -23,11 +23,9 @@ impl Worker {
         let shared = self.shared.clone();
         self.wait(async move {
             let found = original_result(&shared, &session, parts, &who, &request).await;
-            reply.give(
-                found.and_then(|receipt| {
-                    receipt.ok_or_else(|| session.refusal_after_close(&request.act).into())
-                }),
-            );
+            reply.give(found.and_then(|receipt| {
+                receipt.ok_or_else(|| session.rejection_after_close(&request.act).into())
+            }));
             Completion::Nothing
         });
     }

@@ -17,7 +17,7 @@ use holdfast_conversation::session::event::{
     SessionInit, StartOnChannel, TagChange, TagScope, Target,
 };
 use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
-use holdfast_conversation::session::{DecisionContext, Effect, Presence, Queues, Refusal, Session};
+use holdfast_conversation::session::{DecisionContext, Effect, Presence, Queues, Rejection, Session};
 use holdfast_reports::{Basis, Dimension, Measure, Vector};
 use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
 
@@ -138,8 +138,8 @@ impl<'a> Chat<'a> {
     #[track_caller]
     pub fn run(&mut self, script: &str) -> &mut Self {
         for line in script.split(';').map(str::trim).filter(|line| !line.is_empty()) {
-            if let Err(refusal) = self.line(line) {
-                panic!("`{line}` was rejected: {refusal}");
+            if let Err(rejection) = self.line(line) {
+                panic!("`{line}` was rejected: {rejection}");
             }
         }
         self
@@ -154,7 +154,7 @@ impl<'a> Chat<'a> {
         Figures(conversation(ID, &self.events, Versions { created: self.center, current }).unwrap())
     }
 
-    pub fn line(&mut self, line: &str) -> Result<(), Refusal> {
+    pub fn line(&mut self, line: &str) -> Result<(), Rejection> {
         let mut words = line.splitn(4, ' ');
         let [seconds, who, verb, argument] = [(); 4].map(|()| words.next().unwrap_or_default());
         self.pass(self.start.plus((seconds.parse::<f64>().unwrap() * 1000.0).round() as u64));
@@ -176,7 +176,7 @@ impl<'a> Chat<'a> {
                 self.line(&format!("{seconds} {who} accepts"))?;
             }
             "helps" => {
-                let consult = self.session.consults().last().ok_or(Refusal::NoConsult)?.seq;
+                let consult = self.session.consults().last().ok_or(Rejection::NoConsult)?.seq;
                 let queue = "support".to_owned();
                 let terms = Terms::new(0, Purpose::Consult(consult));
                 let reservation = self.fresh_reservation();
@@ -287,7 +287,7 @@ impl<'a> Chat<'a> {
     }
 
     /// Sends an act, and again with a reservation if it needs capacity.
-    fn request(&mut self, who: &str, act: Act) -> Result<(), Refusal> {
+    fn request(&mut self, who: &str, act: Act) -> Result<(), Rejection> {
         self.requests += 1;
         let by = match who {
             "customer" => Actor::Party(CUSTOMER),
@@ -296,7 +296,7 @@ impl<'a> Chat<'a> {
         };
         let request = ActRequest { by, id: MessageId(format!("m{}", self.requests)), after: None, act };
         match self.feed(&Input::Request(request.clone())) {
-            Err(Refusal::NeedsCapacity(_)) => {
+            Err(Rejection::NeedsCapacity(_)) => {
                 let reserved =
                     PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(1_000) };
                 let act = request.act.with_capacity(Some(reserved));
@@ -341,7 +341,7 @@ impl<'a> Chat<'a> {
         self.feed(&Input::Clock).unwrap();
     }
 
-    fn feed(&mut self, input: &Input) -> Result<(), Refusal> {
+    fn feed(&mut self, input: &Input) -> Result<(), Rejection> {
         let rules = self.rules(&self.masks, &self.backlog);
         for draft in self.session.decide(&mut self.presence, input, &rules, self.now)?.drafts {
             let event = draft.at(self.session.seq().next(), self.now);

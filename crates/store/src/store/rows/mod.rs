@@ -172,12 +172,12 @@ pub enum WriteError {
     Unknown(String),
     /// Nothing was written and nothing will be.
     #[error("rejected: {0}")]
-    Refused(Refused),
+    Rejected(WriteRejection),
 }
 
 /// Why a store rejected a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Refused {
+pub enum WriteRejection {
     /// Free space is below the reserve.
     #[error("free space is below the reserve")]
     Full,
@@ -258,7 +258,7 @@ pub enum Swap {
 pub trait Rows: Send + Sync + 'static {
     /// Returns the reason for rejecting new input, or `None` if the store can accept it. This does no I/O. An
     /// owner calls it before deciding an input, because the resulting write cannot be abandoned.
-    fn admits(&self) -> Option<Refused>;
+    fn admits(&self) -> Option<WriteRejection>;
 
     /// Whether values are encrypted at rest. A wrapper must forward the call to its inner store.
     fn is_encrypted(&self) -> bool {

@@ -15,7 +15,7 @@ use anyhow::Result;
 
 use self::chat::{CONCLUDE, Chat, TRANSFER};
 use super::link::wire::{Ack, Event, Frame, Offer, OfferEnded, Op, Refused, json};
-use super::link::{Connecting, Got, Monitor, Refusal, SocketLink, Turn};
+use super::link::{ConnectFailure, Connecting, Got, Monitor, SocketLink, Turn};
 use super::part::{Carrier, Due, micros};
 use super::run::{Counts, Run};
 use crate::clock::Clock;
@@ -102,7 +102,7 @@ impl Desk {
             let end = match connected {
                 Ok(link) => self.serve_connection(link, attempt).await,
                 Err(refusal) => {
-                    if matches!(refusal, Refusal::Denied) {
+                    if matches!(refusal, ConnectFailure::Denied) {
                         self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
                     }
                     attempt += 1;
@@ -146,7 +146,7 @@ impl Desk {
         }
     }
 
-    async fn reconnect(&mut self, attempt: usize) -> Result<SocketLink, Refusal> {
+    async fn reconnect(&mut self, attempt: usize) -> Result<SocketLink, ConnectFailure> {
         let began = self.run.now();
         let link = self.connect(attempt).await?;
         self.monitor.connected(began);

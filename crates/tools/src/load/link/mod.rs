@@ -30,7 +30,7 @@ pub(super) enum Got {
 
 /// Why a connection attempt failed.
 #[derive(Debug)]
-pub(super) enum Refusal {
+pub(super) enum ConnectFailure {
     /// A temporary failure.
     Temporary,
     /// The session is over.
@@ -39,7 +39,7 @@ pub(super) enum Refusal {
     Denied,
 }
 
-impl Refusal {
+impl ConnectFailure {
     /// Classifies the HTTP status of a failed attempt.
     pub fn of(status: u16) -> Self {
         match status {

@@ -12,12 +12,12 @@ use super::super::part::micros;
 use super::super::run::{Counts, Run};
 use super::watchdog::{Action, Received, Watchdog};
 use super::wire::Frame;
-use super::{Connection, Got, Refusal};
+use super::{ConnectFailure, Connection, Got};
 use crate::clock::Clock;
 use crate::history::Micros;
 
 /// A connection that is being opened.
-pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, Refusal>>;
+pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, ConnectFailure>>;
 
 /// Why [`Monitor::next`] returned.
 pub(in super::super) enum Turn<C> {
@@ -124,7 +124,7 @@ impl<C: Connection> Monitor<C> {
 
     /// Handles the result of opening a second connection. After a failure, the watchdog decides when to try
     /// again.
-    fn opened(&mut self, opened: Result<C, Refusal>) -> Turn<C> {
+    fn opened(&mut self, opened: Result<C, ConnectFailure>) -> Turn<C> {
         let (Some(second), Ok(link)) = (self.second.take(), opened) else { return Turn::Timer };
         Counts::add(&self.run.counts.second_used);
         self.connected(second.began);

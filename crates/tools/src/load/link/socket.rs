@@ -20,7 +20,7 @@ use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 use tokio_util::either::Either;
 
 use super::wire::{Op, json};
-use super::{Connection, Got, Refusal};
+use super::{ConnectFailure, Connection, Got};
 use holdfast_base::limits::LOAD_CONNECT_WAIT;
 
 /// The maximum number of frames to read before flushing queued writes. Delaying the flush sends the responses
@@ -49,36 +49,36 @@ pub(in super::super) struct SocketLink {
 impl SocketLink {
     /// Opens the WebSocket at `path` of the HTTP address `base`. The timeout includes the upgrade, because a
     /// frozen node still accepts TCP connections.
-    pub async fn connect(base: &str, path: &str, token: &str, number: u32) -> Result<Self, Refusal> {
+    pub async fn connect(base: &str, path: &str, token: &str, number: u32) -> Result<Self, ConnectFailure> {
         let opened = timeout(LOAD_CONNECT_WAIT, Self::open(base, path, token)).await;
-        let stream = opened.unwrap_or(Err(Refusal::Temporary))?;
+        let stream = opened.unwrap_or(Err(ConnectFailure::Temporary))?;
         Ok(Self { stream, number, queue: VecDeque::new(), unflushed_reads: None, writes: 0 })
     }
 
-    async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<Stream>, Refusal> {
-        let url = reqwest::Url::parse(base).map_err(|_| Refusal::Temporary)?;
+    async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<Stream>, ConnectFailure> {
+        let url = reqwest::Url::parse(base).map_err(|_| ConnectFailure::Temporary)?;
         let host = url.host_str().unwrap_or_default();
         let port = url.port_or_known_default().unwrap_or(80);
         let host = host.trim_start_matches('[').trim_end_matches(']');
-        let Ok(tcp) = TcpStream::connect((host, port)).await else { return Err(Refusal::Temporary) };
+        let Ok(tcp) = TcpStream::connect((host, port)).await else { return Err(ConnectFailure::Temporary) };
         // Nagle's algorithm would delay small frames. Failing to disable it only adds latency.
         let _ = tcp.set_nodelay(true);
         let stream = if url.scheme() == "https" {
-            let name = host.to_owned().try_into().map_err(|_| Refusal::Temporary)?;
-            let tls = Box::pin(TLS.as_ref().ok_or(Refusal::Temporary)?.connect(name, tcp)).await;
-            Either::Right(Box::new(tls.map_err(|_| Refusal::Temporary)?))
+            let name = host.to_owned().try_into().map_err(|_| ConnectFailure::Temporary)?;
+            let tls = Box::pin(TLS.as_ref().ok_or(ConnectFailure::Temporary)?.connect(name, tcp)).await;
+            Either::Right(Box::new(tls.map_err(|_| ConnectFailure::Temporary)?))
         } else {
             Either::Left(tcp)
         };
         let address = format!("{}{path}", base.replacen("http", "ws", 1));
-        let mut request = address.into_client_request().map_err(|_| Refusal::Temporary)?;
-        let bearer = HeaderValue::from_str(&format!("Bearer {token}")).map_err(|_| Refusal::Denied)?;
+        let mut request = address.into_client_request().map_err(|_| ConnectFailure::Temporary)?;
+        let bearer = HeaderValue::from_str(&format!("Bearer {token}")).map_err(|_| ConnectFailure::Denied)?;
         request.headers_mut().insert("authorization", bearer);
         let config = WebSocketConfig::default().read_buffer_size(8 * 1024).write_buffer_size(4 * 1024);
         match client_async_with_config(request, stream, Some(config)).await {
             Ok((stream, _)) => Ok(stream),
-            Err(Error::Http(response)) => Err(Refusal::of(response.status().as_u16())),
-            Err(_) => Err(Refusal::Temporary),
+            Err(Error::Http(response)) => Err(ConnectFailure::of(response.status().as_u16())),
+            Err(_) => Err(ConnectFailure::Temporary),
         }
     }
 

@@ -11,14 +11,14 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_cluster::link::{Links, Port};
-use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Refusal};
+use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Rejection};
 use holdfast_cluster::{Cluster, MemberError, ProposeError};
 use holdfast_core::shard::generation;
 use holdfast_core::shard::membership::HealthWatch;
 use holdfast_core::shard::takeovers::TakeoverLog;
 use holdfast_shard_api::api::Wait;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::{self, Refused, Rows};
+use holdfast_store::store::rows::{self, Rows, WriteRejection};
 
 use super::figures;
 use crate::node::ops::cluster::{Act, ClusterAdmin, Health, Report, Store, Unable};
@@ -105,8 +105,8 @@ impl ClusterAdmin for RaftAdmin {
 impl RaftAdmin {
     fn store(&self) -> Store {
         let error = self.rows.admits().map(|why| match why {
-            Refused::Busy => format!("Cassandra is unreachable or overloaded (see {RUNBOOK})"),
-            Refused::Full | Refused::Closing => why.to_string(),
+            WriteRejection::Busy => format!("Cassandra is unreachable or overloaded (see {RUNBOOK})"),
+            WriteRejection::Full | WriteRejection::Closing => why.to_string(),
         });
         Store { keyspace: self.keyspace.clone(), replication: None, error }
     }
@@ -161,10 +161,10 @@ impl RaftAdmin {
         match self.cluster.propose(command, TIMEOUT).await {
             Ok(answer) => Ok(answer != Answer::Unchanged),
             // The map has changed since the plan was made.
-            Err(ProposeError::Refused(Refusal::NotGone)) => {
+            Err(ProposeError::Rejected(Rejection::NotGone)) => {
                 Err(not_now("the node has rejoined in the meantime"))
             }
-            Err(ProposeError::Refused(refusal)) => Err(not_now(&refusal.to_string())),
+            Err(ProposeError::Rejected(rejection)) => Err(not_now(&rejection.to_string())),
             Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
             Err(error @ ProposeError::Unknown) => Err(Unable::Unknown(error.to_string())),
         }

@@ -12,7 +12,7 @@ use holdfast::runtime::Runtime;
 use holdfast::runtime::paused::Clock;
 use holdfast::session::event::{Actor, CompleteAs, Correction, Pull};
 use holdfast::session::input::{Act, ActRequest};
-use holdfast::session::{Refusal, email};
+use holdfast::session::{Rejection, email};
 use holdfast::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast::shard::api::{Principal, Receipt, RequestError};
 use holdfast::store::rows::doubles::{Fault, Faulty, Memory};
@@ -240,5 +240,5 @@ async fn an_undo_after_the_close_is_too_late() {
     owner.pass(60).await;
     assert_eq!(owner.waits().await, BTreeMap::new());
     let undo = owner.as_ann(session, "undo", Act::Pull(Pull::default())).await;
-    assert_eq!(undo, Err(RequestError::Refused(Refusal::AlreadyClosed)));
+    assert_eq!(undo, Err(RequestError::Rejected(Rejection::AlreadyClosed)));
 }

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 use tokio::sync::{mpsc, oneshot};
 
@@ -32,7 +33,7 @@ impl Rows for Lockstep {
         Box::pin(async move { result.await.expect("a completed read") })
     }
 
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         self.0.admits()
     }
 

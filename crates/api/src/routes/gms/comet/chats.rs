@@ -52,9 +52,9 @@ pub async fn publish(
     let form = match Form::of_data(data) {
         Ok(form) => form,
         Err(problem) if data["operation"] == "requestChat" => {
-            return line.send(&Answer::default().refused(&problem));
+            return line.send(&Answer::default().rejected(&problem));
         }
-        Err(problem) => return line.send(&Answer::default().refused_in_chat(&problem)),
+        Err(problem) => return line.send(&Answer::default().rejected_in_chat(&problem)),
     };
     let operation = form.get("operation").unwrap_or_default().to_owned();
     let key = Key(Some(shared.draw_id().0));
@@ -64,12 +64,12 @@ pub async fn publish(
                 line.send(&answer);
                 follow(shared, line, chat, answer.next_position, false);
             }
-            Err(problem) => line.send(&Answer::default().refused(&problem)),
+            Err(problem) => line.send(&Answer::default().rejected(&problem)),
         };
     }
     let chat = match Chat::open(shared, form.get("secureKey")) {
         Ok(chat) => chat,
-        Err(problem) => return line.send(&Answer::default().refused(&problem)),
+        Err(problem) => return line.send(&Answer::default().rejected(&problem)),
     };
     in_chat(shared, line, chat, &operation, form, key).await;
 }
@@ -86,7 +86,7 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
         return follow(shared, line, chat, from.unwrap_or(1), true);
     }
     let Some(operation) = Operation::of(operation) else {
-        return line.send(&chat.answer(from.unwrap_or(1)).refused(&Code::NotFound.into()));
+        return line.send(&chat.answer(from.unwrap_or(1)).rejected(&Code::NotFound.into()));
     };
     let reads = matches!(operation, Operation::Refresh | Operation::FileLimits | Operation::File);
     if !reads {
@@ -112,7 +112,7 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
         }
         // The client receives the resulting event through its subscription.
         Ok(_) => {}
-        Err(problem) => line.send(&chat.answer(from.unwrap_or(1)).refused(&problem)),
+        Err(problem) => line.send(&chat.answer(from.unwrap_or(1)).rejected(&problem)),
     }
 }
 
@@ -157,7 +157,7 @@ fn should_retry(shared: &ApiState, problem: &Problem, began: u64) -> bool {
 /// notification is sent even without events.
 fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
     let Some(stop) = line.client.begin_chat(chat.session) else {
-        return line.send(&chat.answer(from).refused(&Code::TooMany.into()));
+        return line.send(&chat.answer(from).rejected(&Code::TooMany.into()));
     };
     let shared = Arc::clone(shared);
     let line = line.clone();
@@ -194,7 +194,7 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
             Err(error) => {
                 let problem = Problem::from(error);
                 if problem.code.spec().status != 503 {
-                    return line.send(&chat.answer(from).refused(&problem));
+                    return line.send(&chat.answer(from).rejected(&problem));
                 }
                 shared.runtime.sleep(RETRY_DELAY).await;
                 continue;
@@ -248,7 +248,7 @@ impl Subscription {
                 Err(error) => {
                     let problem = Problem::from(error);
                     if problem.code.spec().status != 503 {
-                        return line.send(&chat.answer(self.from).refused(&problem));
+                        return line.send(&chat.answer(self.from).rejected(&problem));
                     }
                     shared.runtime.sleep(RETRY_DELAY).await;
                     continue;

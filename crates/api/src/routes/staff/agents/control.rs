@@ -6,7 +6,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, MessageId};
-use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
@@ -119,7 +119,7 @@ fn scoped(caller: &Caller, subject: &str, id: &MessageId) -> MessageId {
 
 async fn ask(roster: &Roster, agent: AgentId, id: MessageId, act: AgentAct) -> Result<Receipt, Problem> {
     roster.ask_agent(agent, id, act).await.map_err(|error| match error {
-        RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::NotSignedIn) => {
+        RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::NotSignedIn) => {
             Problem { detail: "The agent is not signed in.".into(), ..Code::NotSignedIn.into() }
         }
         other => other.into(),

@@ -8,7 +8,7 @@ pub use self::assist::AssistLimit;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::Error;
 use holdfast_shard_api::api::RequestError;
-use holdfast_store::store::rows::{Refused, WriteError};
+use holdfast_store::store::rows::{WriteError, WriteRejection};
 
 use crate::resource::Routes;
 
@@ -26,7 +26,7 @@ pub(super) fn problem(error: impl Into<Error>) -> Problem {
     match error {
         Error::Conflict => Code::VersionConflict.into(),
         Error::Request(error) => error.into(),
-        Error::Write(WriteError::Refused(Refused::Full)) => RequestError::Full.into(),
+        Error::Write(WriteError::Rejected(WriteRejection::Full)) => RequestError::Full.into(),
         Error::Model(failure) => {
             let detail = format!("The model gave no usable result: {failure}.");
             Problem { detail: detail.into(), ..Code::ModelFailed.into() }

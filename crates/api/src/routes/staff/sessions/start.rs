@@ -10,7 +10,7 @@ use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, ChannelKind};
 use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::email::REPLY_CC;
 use holdfast_conversation::session::event::{
     ChannelOrigin, Correction, Reopened, SessionInit, StartOnChannel,
@@ -263,7 +263,7 @@ impl Request<'_> {
     pub async fn find_in(&self, session: SessionId) -> Result<Option<Started>, Problem> {
         match self.ask(session, self.start.clone()).await {
             Ok(receipt) => Ok(Some(Started::New(session, receipt))),
-            Err(RequestError::Refused(refusal)) if refusal != Refusal::IdReused => Ok(None),
+            Err(RequestError::Rejected(rejection)) if rejection != Rejection::IdReused => Ok(None),
             Err(error) => Err(error.into()),
         }
     }
@@ -291,7 +291,7 @@ impl Request<'_> {
             attached.settle(&result).await;
         }
         match result {
-            Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Started::Open(session)),
+            Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(Started::Open(session)),
             result => Ok(Started::New(session, result?)),
         }
     }

@@ -20,7 +20,7 @@ use holdfast_base::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::Revocation;
-use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -207,7 +207,7 @@ async fn sign_out(shared: SharedState, roster: Roster, caller: Caller) -> Result
     let act = AgentAct::SignOut { device: device.to_owned() };
     match roster.ask_agent(agent.clone(), shared.draw_id(), act).await {
         // The agent's last device has gone offline, or this is a retry.
-        Ok(_) | Err(RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::Ended)) => revoked?,
+        Ok(_) | Err(RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::Ended)) => revoked?,
         Err(error) => return Err(error.into()),
     }
     shared.audit_access(&caller.event("sign_out").object(device), true);

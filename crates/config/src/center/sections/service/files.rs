@@ -96,7 +96,7 @@ fn media_type(written: String, input: &mut Input<'_>) -> Option<String> {
 
 /// Why a file is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum FileRefusal {
+pub enum FileRejection {
     /// The service does not allow files.
     #[error("this service does not accept files")]
     Off,
@@ -177,18 +177,18 @@ impl FileRules {
     ///
     /// # Errors
     /// The first rule that the file violates.
-    pub const fn admit(&self, sent: FilesSent, served: bool, bytes: u64) -> Result<(), FileRefusal> {
+    pub const fn admit(&self, sent: FilesSent, served: bool, bytes: u64) -> Result<(), FileRejection> {
         if self.count == 0 {
-            return Err(FileRefusal::Off);
+            return Err(FileRejection::Off);
         }
         if self.with_agent && !served {
-            return Err(FileRefusal::NoAgent);
+            return Err(FileRejection::NoAgent);
         }
         if sent.count >= self.count {
-            return Err(FileRefusal::TooMany { limit: self.count as u64 });
+            return Err(FileRejection::TooMany { limit: self.count as u64 });
         }
         if bytes <= self.largest && sent.bytes.saturating_add(bytes) > self.together {
-            return Err(FileRefusal::Together { limit: self.together });
+            return Err(FileRejection::Together { limit: self.together });
         }
         self.admit_size(bytes)
     }
@@ -197,24 +197,24 @@ impl FileRules {
     ///
     /// # Errors
     /// The first rule that the file violates.
-    pub const fn admit_size(&self, bytes: u64) -> Result<(), FileRefusal> {
+    pub const fn admit_size(&self, bytes: u64) -> Result<(), FileRejection> {
         if self.count == 0 {
-            return Err(FileRefusal::Off);
+            return Err(FileRejection::Off);
         }
-        if bytes > self.largest { Err(FileRefusal::TooLarge { limit: self.largest }) } else { Ok(()) }
+        if bytes > self.largest { Err(FileRejection::TooLarge { limit: self.largest }) } else { Ok(()) }
     }
 
     /// Checks a media type. SVG can contain scripts, so `image/*` does not include it.
     ///
     /// # Errors
     /// The type is not allowed.
-    pub fn admit_type(&self, mime: &str) -> Result<(), FileRefusal> {
+    pub fn admit_type(&self, mime: &str) -> Result<(), FileRejection> {
         let group = mime.split('/').next().unwrap_or_default();
         let fits = |allowed: &String| match allowed.strip_suffix("/*") {
             _ if allowed == "*/*" => true,
             Some(of) => of == group && mime != "image/svg+xml",
             None => allowed == mime,
         };
-        if self.types.iter().any(fits) { Ok(()) } else { Err(FileRefusal::Type) }
+        if self.types.iter().any(fits) { Ok(()) } else { Err(FileRejection::Type) }
     }
 }

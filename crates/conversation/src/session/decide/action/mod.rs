@@ -15,7 +15,7 @@ use crate::session::event::{
 use crate::session::input::ActRequest;
 use crate::session::sanitize::storable;
 use crate::session::waiting::returned;
-use crate::session::{ActionStage, Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{ActionStage, Decision, DecisionContext, Phase, Rejection, Session};
 
 /// Milliseconds after an action's deadline in which the worker's report is still awaited.
 const REPORT_GRACE: u64 = 5_000;
@@ -65,7 +65,7 @@ impl Session {
 
     /// The person who may decide on an action. As with the follow-up list, the API decides who may do so after
     /// the close.
-    fn decider(&self, caller: &Caller<'_>, rules: &DecisionContext<'_>) -> Result<Actor, Refusal> {
+    fn decider(&self, caller: &Caller<'_>, rules: &DecisionContext<'_>) -> Result<Actor, Rejection> {
         let by = caller.as_person(rules)?;
         if self.phase == Phase::Online {
             self.may_edit(caller)?;
@@ -80,10 +80,10 @@ impl Session {
         (proposal, happened): (Seq, bool),
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let by = self.decider(&self.caller(&request.by, rules)?, rules)?;
         let write = self.actions.as_ref().and_then(|actions| actions.unresolved.as_ref());
-        let action = write.filter(|write| write.seq == proposal).ok_or(Refusal::NoProposal)?.name.clone();
+        let action = write.filter(|write| write.seq == proposal).ok_or(Rejection::NoProposal)?.name.clone();
         let mut builder = DecisionBuilder::new(self, rules, now);
         if !happened {
             builder.owe_explanation();
@@ -96,11 +96,11 @@ impl Session {
 
 impl Caller<'_> {
     /// The author of a person's step. All staff see it, so a silent supervisor cannot take one.
-    fn as_person(&self, rules: &DecisionContext<'_>) -> Result<Actor, Refusal> {
+    fn as_person(&self, rules: &DecisionContext<'_>) -> Result<Actor, Rejection> {
         let is_person = matches!(self.rank, Rank::Agent | Rank::Supervisor)
             && self.agent.is_some_and(|agent| !rules.is_bot(agent))
             && self.staff_audience() == Audience::Staff;
-        is_person.then(|| self.by_name()).ok_or(Refusal::NotAllowed)
+        is_person.then(|| self.by_name()).ok_or(Rejection::NotAllowed)
     }
 }
 
@@ -110,7 +110,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         command: &ActionCommand,
         id: &MessageId,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let person = self.state.decider(caller, self.rules);
         let is_at = |proposal: &Seq, stage| {
             self.state.open_action().is_some_and(|open| (open.seq, open.stage) == (*proposal, stage))
@@ -121,7 +121,11 @@ impl DecisionBuilder<'_> {
                 if !is_at(proposal, ActionStage::Approval) =>
             {
                 let is_paused = self.state.paused_action().is_some_and(|paused| paused.seq == *proposal);
-                return person.and(Err(if is_paused { Refusal::ActionOpen } else { Refusal::NoProposal }));
+                return person.and(Err(if is_paused {
+                    Rejection::ActionOpen
+                } else {
+                    Rejection::NoProposal
+                }));
             }
             ActionCommand::Approve { .. } => self.step_action(person?, ActionStep::Approved),
             ActionCommand::Decline { .. } => {
@@ -132,7 +136,7 @@ impl DecisionBuilder<'_> {
                 self.end_action(person?, ActionOutcome::Declined, ActionEnd::Staff, "");
                 self.drafts.last_mut().into_iter().for_each(|draft| draft.id = Some(id.clone()));
             }
-            ActionCommand::Report { .. } if caller.by != Actor::System => return Err(Refusal::NotAllowed),
+            ActionCommand::Report { .. } if caller.by != Actor::System => return Err(Rejection::NotAllowed),
             ActionCommand::Report { proposal, call, result } if is_at(proposal, ActionStage::Started) => {
                 self.report_action(*call, result);
             }

@@ -15,15 +15,15 @@ use crate::session::event::{
     UNKNOWN_ACTION,
 };
 use crate::session::sanitize::{canonical_arguments, storable};
-use crate::session::{ActionStage, DecisionContext, Refusal, Session, email};
+use crate::session::{ActionStage, DecisionContext, Rejection, Session, email};
 
 /// The proposals that bots may make for one message of the customer.
 const PROPOSALS_MAX: u32 = 32;
 /// The invalid proposal that hands over.
 const MISTAKES_MAX: u32 = 3;
 
-fn invalid(problem: impl Into<String>) -> Refusal {
-    Refusal::InvalidArguments { problem: problem.into() }
+fn invalid(problem: impl Into<String>) -> Rejection {
+    Rejection::InvalidArguments { problem: problem.into() }
 }
 
 impl Session {
@@ -77,14 +77,14 @@ impl Session {
         (name, action): (&str, &Action),
         json: &str,
         rules: &DecisionContext<'_>,
-    ) -> Result<(Proposal, Map<String, Value>), Refusal> {
+    ) -> Result<(Proposal, Map<String, Value>), Rejection> {
         // The approver may need to look something up first.
         let may_pause = !action.effect.is_write() && self.paused_action().is_none();
         if self.open_action().is_some_and(|open| !may_pause || open.stage != ActionStage::Approval) {
-            return Err(Refusal::ActionOpen);
+            return Err(Rejection::ActionOpen);
         }
         if action.effect.is_write() && self.unresolved_action().is_some() {
-            return Err(Refusal::ActionUnresolved);
+            return Err(Rejection::ActionUnresolved);
         }
         // First, because another error could name a key that must be masked.
         let arguments = storable_arguments(json, rules)?;
@@ -124,7 +124,7 @@ impl Session {
         (name, action): (&str, &Action),
         json: &str,
         rules: &DecisionContext<'_>,
-    ) -> Result<(Proposal, Option<String>), Refusal> {
+    ) -> Result<(Proposal, Option<String>), Rejection> {
         let (proposal, arguments) = self.check_proposal((name, action), json, rules)?;
         let question = action.confirmation(&arguments, self.language()).transpose();
         let question = question.map_err(|error| invalid(format!("no confirmation can be shown: {error}")))?;
@@ -134,7 +134,7 @@ impl Session {
 }
 
 /// The text to store. Masking it would send something other than what was proposed.
-fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String, Refusal> {
+fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String, Rejection> {
     let text = canonical_arguments(parse_arguments(json).map_err(invalid)?);
     if rules.masks.hide(&text).hits.is_empty() {
         Ok(text)
@@ -168,8 +168,8 @@ fn mask_prose(value: &mut Value, masks: &Masks) {
 
 impl DecisionBuilder<'_> {
     /// A person's own proposal needs neither confirmation nor approval.
-    pub(super) fn run_action(&mut self, by: Actor, name: &str, arguments: &str) -> Result<(), Refusal> {
-        let action = self.rules.center.action(name, self.state.unit()).ok_or(Refusal::NoAction)?;
+    pub(super) fn run_action(&mut self, by: Actor, name: &str, arguments: &str) -> Result<(), Rejection> {
+        let action = self.rules.center.action(name, self.state.unit()).ok_or(Rejection::NoAction)?;
         let (proposal, _) = self.state.check_proposal((name, action), arguments, self.rules)?;
         self.push_proposal(by, name, proposal);
         Ok(())
@@ -188,7 +188,7 @@ impl DecisionBuilder<'_> {
         let action = rules.center.action(&asked.action, self.state.unit()).filter(|_| is_listed);
         let name = if action.is_some() { asked.action.as_str() } else { UNKNOWN_ACTION };
         let checked = action
-            .ok_or(Refusal::NoAction)
+            .ok_or(Rejection::NoAction)
             .and_then(|action| self.state.check_bot_proposal((name, action), &asked.arguments, rules));
         let extra = storable_extra(&asked.extra, rules.masks).unwrap_or_default();
         match checked {
@@ -196,7 +196,7 @@ impl DecisionBuilder<'_> {
                 self.push_proposal(Actor::Party(bot), name, Proposal { extra, ..proposal });
                 question.iter().for_each(|question| self.ask_confirmation(bot, question, ""));
             }
-            Err(refusal) => {
+            Err(rejection) => {
                 let arguments =
                     storable_arguments(&asked.arguments, rules).unwrap_or_else(|_| "{}".to_owned());
                 let effect = action.map(|action| action.effect).unwrap_or_default();
@@ -206,7 +206,7 @@ impl DecisionBuilder<'_> {
                     Proposal { arguments, effect, extra, ..Proposal::default() },
                 );
                 let (outcome, why) = (ActionOutcome::Refused, ActionEnd::Invalid);
-                let step = ActionStep::Ended { outcome, why, result: refusal.to_string(), is_cut: false };
+                let step = ActionStep::Ended { outcome, why, result: rejection.to_string(), is_cut: false };
                 let ended = ActionEvent { proposal: self.state.seq, action: name.to_owned(), step };
                 self.push_action(Actor::System, ended);
                 if mistakes >= MISTAKES_MAX - 1 {

@@ -10,7 +10,7 @@ use crate::session::decide::custom_flow::Move;
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Identified};
-use crate::session::{DecisionContext, Phase, Refusal, Session};
+use crate::session::{DecisionContext, Phase, Rejection, Session};
 
 /// Milliseconds for which a flow waits for the contact directory.
 const WAIT_MAX: u64 = 500;
@@ -24,9 +24,9 @@ const FIRST_TEXTS: [ServiceText; 4] =
 
 impl DecisionBuilder<'_> {
     /// Stores a result of the contact directory, unless it changes nothing.
-    pub(crate) fn identified(&mut self, caller: &Caller<'_>, result: &Identified) -> Result<(), Refusal> {
+    pub(crate) fn identified(&mut self, caller: &Caller<'_>, result: &Identified) -> Result<(), Rejection> {
         if caller.by != Actor::System {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let known = self.state.contact.link.as_deref();
         // Staff changed the link while this result was on its way.

@@ -8,7 +8,7 @@ use crate::session::event::{
     Actor, CloseReason, ConcludeReason, ConsultEnd, EventKind, OfferEnd, StopReason, TargetKind,
     TargetRemoval, Verdict,
 };
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session, Work};
+use crate::session::{Decision, DecisionContext, Phase, Rejection, Session, Work};
 
 impl Session {
     /// Decides [`crate::session::input::Act::StopForErasure`]. A conversation that has stopped only loses the
@@ -18,12 +18,12 @@ impl Session {
         by: &Actor,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if *by != Actor::System {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if self.phase == Phase::NotCreated {
-            return Err(Refusal::NoSession);
+            return Err(Rejection::NoSession);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         let is_stopped = self.phase == Phase::Stopped;

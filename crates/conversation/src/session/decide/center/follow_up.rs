@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, Time};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{Actor, CloseReason, EventKind, FollowUpResolved};
 use crate::session::input::ActRequest;
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Phase, Rejection, Session};
 
 impl Session {
     /// Decides a dismissal, or the report of a reply. A reply is also stored in a conversation that is not
@@ -16,14 +16,14 @@ impl Session {
         resolved: FollowUpResolved,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let by = &request.by;
         if matches!(by, Actor::Party(_)) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         match self.phase {
-            Phase::NotCreated => return Err(Refusal::NoSession),
-            Phase::Online => return Err(Refusal::SessionOpen),
+            Phase::NotCreated => return Err(Rejection::NoSession),
+            Phase::Online => return Err(Rejection::SessionOpen),
             Phase::Offline | Phase::Stopped => {}
         }
         // An answer in another thread says nothing about this one. That thread must have taken the wait over,
@@ -35,9 +35,9 @@ impl Session {
         let is_dismissible = self.dismissible_follow_up().is_some();
         if !is_dismissible && self.open_follow_up().is_some() && resolved.replied_in.is_none() {
             return Err(if self.has_action_in_review() {
-                Refusal::ActionOpen
+                Rejection::ActionOpen
             } else {
-                Refusal::ActionUnresolved
+                Rejection::ActionUnresolved
             });
         }
         if !is_dismissible && (resolved.continuation().is_none() || known.is_some()) {

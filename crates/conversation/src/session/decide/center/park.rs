@@ -7,7 +7,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
     Actor, ConcludeReason, EventKind, InboxReason, LeaveReason, OfferEnd, Park, Parked,
 };
-use crate::session::{DecisionContext, Parking, Present, Refusal, Session};
+use crate::session::{DecisionContext, Parking, Present, Rejection, Session};
 
 impl Session {
     /// By how many conversations an agent may exceed their capacity to resume this one. `None` unless it is
@@ -17,10 +17,10 @@ impl Session {
         agent: &AgentId,
         is_supervisor: bool,
         rules: &DecisionContext<'_>,
-    ) -> Option<Result<u32, Refusal>> {
+    ) -> Option<Result<u32, Rejection>> {
         let parking = self.paused()?;
         if !parking.is_open_to(agent) && !is_supervisor && !self.is_orphaned(rules.center) {
-            return Some(Err(Refusal::NotAllowed));
+            return Some(Err(Rejection::NotAllowed));
         }
         let own = rules.center.agents.get(agent).filter(|_| parking.agent() == Some(agent));
         Some(Ok(own.map_or(0, |own| own.resume_allowance)))
@@ -43,7 +43,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         park: &Park,
         after: Option<Seq>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let has_access = |agent| {
             self.state.paused().is_some_and(|parking| parking.is_open_to(agent))
                 || self.state.is_orphaned(self.rules.center)
@@ -52,10 +52,10 @@ impl DecisionBuilder<'_> {
             self.assignment_for(caller)?;
         }
         if !self.state.is_asynchronous(self.rules.service) && !self.state.is_bound_for_inbox(self.rules) {
-            return Err(Refusal::NotAsync);
+            return Err(Rejection::NotAsync);
         }
         if !self.state.has_customer() {
-            return Err(Refusal::NoParty);
+            return Err(Rejection::NoParty);
         }
         let snoozes = self.state.inbox().is_some() || caller.agent.is_some_and(|it| self.works_in_inbox(it));
         let assignee = if snoozes { self.assignee_while_snoozed(caller, park)? } else { None };
@@ -67,7 +67,7 @@ impl DecisionBuilder<'_> {
         let due = self.due_of(park)?;
         park.note.as_deref().map_or(Ok(()), |note| validate::text("note", note))?;
         if after.is_some_and(|after| self.state.park.customer_wrote > after) {
-            return Err(Refusal::UnreadMessages);
+            return Err(Rejection::UnreadMessages);
         }
         self.park_as(&caller.by, Parked { workbin, due, on_due: park.on_due });
         if let Some(text) = park.note.clone() {
@@ -83,7 +83,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The agent of the requested workbin. The default is the agent who has the conversation, else the caller.
-    fn assignee_while_snoozed(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<AgentId>, Refusal> {
+    fn assignee_while_snoozed(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<AgentId>, Rejection> {
         match &park.workbin {
             Some(WorkbinId::Agent(agent)) => self.require_team_member(agent).map(|()| Some(agent.clone())),
             Some(WorkbinId::Group(_)) => Ok(None),
@@ -119,15 +119,19 @@ impl DecisionBuilder<'_> {
     }
 
     /// The requested workbin. The default is the current one, else the assigned agent's, else the caller's.
-    fn workbin_for(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<WorkbinId>, Refusal> {
+    fn workbin_for(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<WorkbinId>, Rejection> {
         if let Some(workbin) = &park.workbin {
-            return if self.is_usable(workbin) { Ok(Some(workbin.clone())) } else { Err(Refusal::NoTarget) };
+            return if self.is_usable(workbin) {
+                Ok(Some(workbin.clone()))
+            } else {
+                Err(Rejection::NoTarget)
+            };
         }
         let current = self.state.paused().and_then(|parking| parking.workbin.clone());
         let assignee = self.state.line.work.as_ref().map(|work| &work.agent);
         let personal = assignee.into_iter().chain(caller.agent).cloned().map(WorkbinId::Agent);
         match current.into_iter().chain(personal).find(|workbin| self.is_usable(workbin)) {
-            None if caller.rank != Rank::Program => Err(Refusal::Malformed {
+            None if caller.rank != Rank::Program => Err(Rejection::Malformed {
                 field: "workbin",
                 wants: "is required, because you have no personal workbin",
             }),
@@ -140,11 +144,11 @@ impl DecisionBuilder<'_> {
         self.rules.center.has_workbin(workbin, self.state.unit())
     }
 
-    fn due_of(&self, park: &Park) -> Result<Time, Refusal> {
+    fn due_of(&self, park: &Park) -> Result<Time, Rejection> {
         match park.due {
             None => Ok(self.now.plus(self.rules.service.asynchronous.park_for)),
             Some(due) if due > self.now && due <= self.now.plus(PARK_FOR_MAX) => Ok(due),
-            Some(_) => Err(Refusal::Malformed {
+            Some(_) => Err(Rejection::Malformed {
                 field: "due",
                 wants: "must be in the future, at most 30 days ahead",
             }),

@@ -1,7 +1,8 @@
 //! Assigning a conversation without an offer: a pull, a supervisor's takeover and a warm transfer.
 //!
-//! Each is decided twice. A valid request without a reservation is rejected with [`Refusal::NeedsCapacity`];
-//! the node that handles it then reserves the capacity and sends it again under the same id.
+//! Each is decided twice. A valid request without a reservation is rejected with
+//! [`Rejection::NeedsCapacity`]; the node that handles it then reserves the capacity and sends it again under
+//! the same id.
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Via};
 use holdfast_config::center::StaffRole;
@@ -10,7 +11,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, AfterLeave, ConcludeReason, Demand, EventKind, LeaveReason, OfferEnd, Pull, PullReservation,
 };
-use crate::session::{Phase, Receipt, Refusal, Work};
+use crate::session::{Phase, Receipt, Rejection, Work};
 
 /// A valid request to assign the conversation.
 struct Handover {
@@ -27,14 +28,14 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         pull: &Pull,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.state.inbox().is_some() {
             return self.take(caller, pull);
         }
         let handover = match &pull.to {
             Some(colleague) => self.check_warm_transfer(caller, colleague)?,
             None => {
-                let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
+                let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
                 if self.state.assigned().is_some_and(|(assigned, _)| assigned == agent) {
                     let party = self.state.party_of(agent);
                     self.receipt = party.map_or(Receipt::None, |party| Receipt::Joined { party });
@@ -47,7 +48,7 @@ impl DecisionBuilder<'_> {
             let Handover { to: agent, allowance, .. } = handover;
             let queue = self.queue_name();
             let weight = self.conversation_weight();
-            return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance })));
+            return Err(Rejection::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance })));
         };
         self.assign_directly(&caller.by_name(), handover, reservation)
     }
@@ -57,15 +58,15 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         agent: &AgentId,
         from: Option<&AgentId>,
-    ) -> Result<Handover, Refusal> {
+    ) -> Result<Handover, Rejection> {
         if self.state.phase == Phase::Offline && !self.state.is_follow_up_queued(self.rules) {
-            return Err(Refusal::Closed);
+            return Err(Rejection::Closed);
         }
         let is_supervisor = caller.rank == Rank::Supervisor || self.has_role(agent, StaffRole::Supervisor);
         let allowance = match self.state.assigned() {
-            Some((assigned, _)) if from != Some(assigned) => return Err(Refusal::AlreadyAssigned),
+            Some((assigned, _)) if from != Some(assigned) => return Err(Rejection::AlreadyAssigned),
             Some(_) if is_supervisor => 0,
-            Some(_) => return Err(Refusal::NotAllowed),
+            Some(_) => return Err(Rejection::NotAllowed),
             None => self.check_pull_source(agent, is_supervisor)?,
         };
         // An agent who started the conversation has it without an assignment.
@@ -75,7 +76,7 @@ impl DecisionBuilder<'_> {
 
     /// Whether the agent may take a conversation that nobody is assigned. Returns by how many conversations
     /// their capacity may be exceeded.
-    fn check_pull_source(&self, agent: &AgentId, is_supervisor: bool) -> Result<u32, Refusal> {
+    fn check_pull_source(&self, agent: &AgentId, is_supervisor: bool) -> Result<u32, Rejection> {
         if let Some(allowance) = self.state.resume_allowance(agent, is_supervisor, self.rules) {
             return allowance;
         }
@@ -83,13 +84,13 @@ impl DecisionBuilder<'_> {
         if is_supervisor || self.state.queue().is_some_and(is_open_to_agent) {
             Ok(0)
         } else {
-            Err(Refusal::NotAllowed)
+            Err(Rejection::NotAllowed)
         }
     }
 
-    fn check_warm_transfer(&self, caller: &Caller<'_>, colleague: &AgentId) -> Result<Handover, Refusal> {
+    fn check_warm_transfer(&self, caller: &Caller<'_>, colleague: &AgentId) -> Result<Handover, Rejection> {
         let assigned = self.assignment_for(caller)?.map(|(agent, _)| agent);
-        self.state.active_consult(colleague).ok_or(Refusal::NoTarget)?;
+        self.state.active_consult(colleague).ok_or(Rejection::NoTarget)?;
         let own = caller.agent.filter(|agent| caller.rank == Rank::Agent && *agent != colleague).cloned();
         Ok(Handover { to: colleague.clone(), from: assigned.or(own), via: Via::Warm, allowance: 0 })
     }
@@ -100,10 +101,10 @@ impl DecisionBuilder<'_> {
         by: &Actor,
         handover: Handover,
         reserved: PullReservation,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let Handover { to: agent, from, via, .. } = handover;
         if self.now >= reserved.deadline || self.state.was_used(reserved.id) {
-            return Err(Refusal::NoOffer);
+            return Err(Rejection::NoOffer);
         }
         let leaving = self.state.assigned().map(|(agent, _)| agent.clone()).or(from);
         if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {

@@ -5,16 +5,16 @@ use holdfast_config::center::Center;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, TAGS_MAX, TagChange, TagScope};
-use crate::session::{Refusal, Session};
+use crate::session::{Rejection, Session};
 
 impl Session {
     /// Rejects a change that names an unknown tag, or that both adds and removes one.
-    pub(crate) fn check_tags(&self, change: &TagChange, center: &Center) -> Result<(), Refusal> {
+    pub(crate) fn check_tags(&self, change: &TagChange, center: &Center) -> Result<(), Rejection> {
         if change.add.iter().any(|tag| change.remove.contains(tag)) {
-            return Err(Refusal::Malformed { field: "tag", wants: "cannot be both added and removed" });
+            return Err(Rejection::Malformed { field: "tag", wants: "cannot be both added and removed" });
         }
         let is_known = |tag: &String| self.knows_tag(tag, change.of, center);
-        if change.add.iter().chain(&change.remove).all(is_known) { Ok(()) } else { Err(Refusal::NoTag) }
+        if change.add.iter().chain(&change.remove).all(is_known) { Ok(()) } else { Err(Rejection::NoTag) }
     }
 
     /// A tag that has left the configuration stays on the conversation, and can still be removed.
@@ -45,15 +45,15 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Staff and API keys tag the conversation here, and its contact through the contact directory.
-    pub(crate) fn change_tags(&mut self, caller: &Caller<'_>, change: &TagChange) -> Result<(), Refusal> {
+    pub(crate) fn change_tags(&mut self, caller: &Caller<'_>, change: &TagChange) -> Result<(), Rejection> {
         if matches!(caller.rank, Rank::Customer | Rank::Bot) || change.of == TagScope::Contact {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         self.state.may_edit(caller)?;
         self.state.check_tags(change, self.rules.center)?;
         let (change, room) = self.state.effective_tags(change, self.rules.center);
         if change.add.len() > room {
-            return Err(Refusal::TooLarge { field: "tags", limit: TAGS_MAX as u64 });
+            return Err(Rejection::TooLarge { field: "tags", limit: TAGS_MAX as u64 });
         }
         self.push_tags(caller.by.clone(), caller.staff_audience(), change);
         Ok(())

@@ -6,7 +6,7 @@ use holdfast_config::center::FileRules;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
-use crate::session::{DecisionContext, Refusal, Session};
+use crate::session::{DecisionContext, Rejection, Session};
 
 impl Session {
     /// Whether the caller may share a file. The upload was checked too, but other files may have arrived
@@ -16,14 +16,14 @@ impl Session {
         caller: &Caller<'_>,
         notice: &Notice,
         rules: &DecisionContext<'_>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let Notice::File { file, bytes, mime, .. } = notice else { return Ok(()) };
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
             // An external file. If the service restricts files, only programs are trusted to describe one.
             let is_trusted =
                 !configured.is_some_and(|files| files.restricts()) || caller.rank == Rank::Program;
-            return if is_trusted { Ok(()) } else { Err(Refusal::NotAllowed) };
+            return if is_trusted { Ok(()) } else { Err(Rejection::NotAllowed) };
         }
         let files = FileRules::of(configured, self.channel().is_some());
         files.admit_type(mime)?;
@@ -36,20 +36,20 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Deletes a file, which its sender and staff may do.
-    pub fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
-        let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Refusal::NoFile)?;
+    pub fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Rejection> {
+        let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Rejection::NoFile)?;
         let why = match caller.rank {
             _ if shared.by == caller.by => DeletionReason::Sender,
             Rank::Program if caller.by == Actor::System => DeletionReason::Rule,
             // Customers must not learn of files that staff send each other.
-            Rank::Customer if shared.audience != Audience::All => return Err(Refusal::NoFile),
-            Rank::Customer | Rank::Bot => return Err(Refusal::NotAllowed),
+            Rank::Customer if shared.audience != Audience::All => return Err(Rejection::NoFile),
+            Rank::Customer | Rank::Bot => return Err(Rejection::NotAllowed),
             Rank::Agent | Rank::Supervisor | Rank::Program => DeletionReason::Staff,
         };
         let audience = shared.audience;
         // The event would name the consultant to the customer.
         if !caller.is_visible() && self.state.is_colleague(caller) && why != DeletionReason::Sender {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if why != DeletionReason::Rule {
             self.state.may_edit(caller)?;

@@ -12,7 +12,7 @@ use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
 use crate::session::sanitize::is_shared;
 use crate::session::{
-    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Present, Refusal, Session,
+    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Present, Rejection, Session,
 };
 
 impl Session {
@@ -21,7 +21,7 @@ impl Session {
         caller: &Caller<'_>,
         (text, rich, reply_to): (&str, Option<&Rich>, Option<Seq>),
         audience: Audience,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         validate::text("text", text)?;
         let rich = rich.map(|rich| self.checked_rich(rich)).transpose()?;
         let audience = self.effective_audience(caller, audience)?;
@@ -30,10 +30,10 @@ impl Session {
     }
 
     /// The structured part of a message, if it is valid here.
-    pub(crate) fn checked_rich(&self, rich: &Rich) -> Result<Box<Rich>, Refusal> {
+    pub(crate) fn checked_rich(&self, rich: &Rich) -> Result<Box<Rich>, Rejection> {
         rich.check()?;
         if matches!(rich, Rich::Template(_)) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if let (Rich::Answer(answer), Some(question)) = (rich, &self.question) {
             question.check(answer)?;
@@ -47,14 +47,14 @@ impl Session {
         notice: &Notice,
         audience: Audience,
         rules: &DecisionContext<'_>,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         self.may_share(caller, notice, rules)?;
         validate::notice(notice)?;
         let audience = self.effective_audience(caller, audience)?;
         if let Notice::Read(seq) = notice {
-            let here = caller.here.ok_or(Refusal::NotInSession)?;
+            let here = caller.here.ok_or(Rejection::NotInSession)?;
             if *seq > self.seq {
-                return Err(Refusal::Malformed {
+                return Err(Rejection::Malformed {
                     field: "read",
                     wants: "names something that has not been said yet",
                 });
@@ -72,8 +72,8 @@ impl Session {
         on: bool,
         preview: Option<&str>,
         rules: &DecisionContext<'_>,
-    ) -> Result<Decision, Refusal> {
-        let party = caller.typist().ok_or(Refusal::NotInSession)?;
+    ) -> Result<Decision, Rejection> {
+        let party = caller.typist().ok_or(Rejection::NotInSession)?;
         validate::preview(preview.unwrap_or_default())?;
         let ephemeral = Ephemeral {
             party,
@@ -91,11 +91,11 @@ impl Session {
         caller: &Caller<'_>,
         set: &BTreeMap<String, String>,
         remove: &[String],
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         self.may_edit(caller)?;
         for key in set.keys().chain(remove) {
             if !may_write(caller.rank, key) {
-                return Err(Refusal::WrongNamespace);
+                return Err(Rejection::WrongNamespace);
             }
         }
         validate::data(&self.data, set, remove)?;
@@ -128,26 +128,26 @@ impl Session {
 
     /// Whether the caller may edit the interaction: parties, supervisors and programs, the assigned agent,
     /// and after the close any agent who served it.
-    pub(in crate::session::decide) fn may_edit(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    pub(in crate::session::decide) fn may_edit(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
         if caller.here.is_some() || caller.can_manage() || caller.is_inbox_member {
             return Ok(());
         }
-        let agent = caller.agent.ok_or(Refusal::NotInSession)?;
+        let agent = caller.agent.ok_or(Rejection::NotInSession)?;
         let assigned = self.line.work.as_ref().is_some_and(|work| work.agent == *agent);
         let served = self.phase >= Phase::Offline && self.has_served(agent);
-        if assigned || served { Ok(()) } else { Err(Refusal::NotInSession) }
+        if assigned || served { Ok(()) } else { Err(Rejection::NotInSession) }
     }
 
     /// The requested audience, narrowed to the caller's own.
-    fn effective_audience(&self, caller: &Caller<'_>, asked: Audience) -> Result<Audience, Refusal> {
+    fn effective_audience(&self, caller: &Caller<'_>, asked: Audience) -> Result<Audience, Rejection> {
         if caller.here.is_none() && caller.rank != Rank::Program && !caller.is_inbox_member {
-            return Err(Refusal::NotInSession);
+            return Err(Rejection::NotInSession);
         }
         match asked {
-            Audience::Nobody => Err(Refusal::NotAllowed),
+            Audience::Nobody => Err(Rejection::NotAllowed),
             Audience::Only(party) => self.may_whisper(caller, party).map(|()| asked),
             Audience::Staff | Audience::Supervisors if caller.rank == Rank::Customer => {
-                Err(Refusal::NotAllowed)
+                Err(Rejection::NotAllowed)
             }
             Audience::All | Audience::Staff | Audience::Supervisors => {
                 // An agent without a party is hidden from the customer.
@@ -159,15 +159,15 @@ impl Session {
     }
 
     /// Whether the caller may send a direct message to this party.
-    fn may_whisper(&self, caller: &Caller<'_>, to: PartyId) -> Result<(), Refusal> {
-        let target = &self.find(to).ok_or(Refusal::NoParty)?.party;
+    fn may_whisper(&self, caller: &Caller<'_>, to: PartyId) -> Result<(), Rejection> {
+        let target = &self.find(to).ok_or(Rejection::NoParty)?.party;
         let own = caller.here.map_or(Audience::All, |here| here.party.audience);
         let hidden = target.audience != Audience::All;
         match own {
             // A customer must not learn of a hidden party.
-            _ if caller.rank == Rank::Customer && hidden => Err(Refusal::NoParty),
-            Audience::Staff if target.role == Role::Customer => Err(Refusal::NotAllowed),
-            Audience::Supervisors if target.role != Role::Supervisor => Err(Refusal::NotAllowed),
+            _ if caller.rank == Rank::Customer && hidden => Err(Rejection::NoParty),
+            Audience::Staff if target.role == Role::Customer => Err(Rejection::NotAllowed),
+            Audience::Supervisors if target.role != Role::Supervisor => Err(Rejection::NotAllowed),
             Audience::All
             | Audience::Staff
             | Audience::Supervisors
@@ -205,7 +205,7 @@ pub(in crate::session::decide) fn check_rate(
     act: &Act,
     rate: Rate,
     now: Time,
-) -> Result<(), Refusal> {
+) -> Result<(), Rejection> {
     let Some(bucket) = act.properties().rate_limit else { return Ok(()) };
     let Some(party) = caller.typist().filter(|_| caller.here.is_none_or(Present::is_person)) else {
         return Ok(());

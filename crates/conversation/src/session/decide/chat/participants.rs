@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
 use crate::contact::signed;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Party, SessionInit};
-use crate::session::{Phase, Receipt, Refusal};
+use crate::session::{Phase, Receipt, Rejection};
 
 impl DecisionBuilder<'_> {
     /// Creates the session. Its first party is the agent who creates it, or the customer.
@@ -17,13 +17,13 @@ impl DecisionBuilder<'_> {
         init: &SessionInit,
         customer: Option<&str>,
         text: Option<&str>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.state.phase != Phase::NotCreated {
-            return Err(Refusal::AlreadyCreated);
+            return Err(Rejection::AlreadyCreated);
         }
         let by_customer = matches!(by, Actor::Party(_));
         if by_customer && customer.is_none() {
-            return Err(Refusal::Malformed { field: "nick", wants: "is missing" });
+            return Err(Rejection::Malformed { field: "nick", wants: "is missing" });
         }
         customer.map_or(Ok(()), validate::nick)?;
         text.map_or(Ok(()), |text| validate::text("text", text))?;
@@ -38,7 +38,7 @@ impl DecisionBuilder<'_> {
                 || init.identity.is_some() && (signed::is_key(key) || signed::is_untrusted_key(key))
                 || by_customer && crate::session::email::is_continuation_key(key)
         }) {
-            return Err(Refusal::WrongNamespace);
+            return Err(Rejection::WrongNamespace);
         }
         validate::data(&std::collections::BTreeMap::new(), &init.data, &[])?;
         let by = if by_customer { Actor::Party(PartyId(1)) } else { by.clone() };
@@ -110,7 +110,7 @@ impl DecisionBuilder<'_> {
         role: Role,
         (nick, agent, holder): (&str, Option<&AgentId>, Option<&MessageId>),
         audience: Audience,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         validate::nick(nick)?;
         let agent = agent.or(caller.agent);
         self.may_join(caller, role, agent, audience)?;
@@ -120,7 +120,7 @@ impl DecisionBuilder<'_> {
             return Ok(());
         }
         if self.state.present.len() >= limits::PARTIES {
-            return Err(Refusal::TooLarge { field: "parties", limit: limits::PARTIES as u64 });
+            return Err(Rejection::TooLarge { field: "parties", limit: limits::PARTIES as u64 });
         }
         let party = self.new_party(role, nick.to_owned(), agent, audience);
         let id = if role == Role::Customer { party.id.max(self.lowest_guest_id()) } else { party.id };
@@ -144,7 +144,7 @@ impl DecisionBuilder<'_> {
         role: Role,
         agent: Option<&AgentId>,
         audience: Audience,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let program = caller.rank == Rank::Program;
         let is_self = agent.is_some() && agent == caller.agent;
         let allowed = match role {
@@ -166,11 +166,11 @@ impl DecisionBuilder<'_> {
             Audience::Supervisors => role == Role::Supervisor,
             Audience::Only(_) | Audience::Nobody => false,
         };
-        if allowed && audience_allowed { Ok(()) } else { Err(Refusal::NotAllowed) }
+        if allowed && audience_allowed { Ok(()) } else { Err(Rejection::NotAllowed) }
     }
 
-    pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Refusal> {
-        let here = caller.here.ok_or(Refusal::NotInSession)?;
+    pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Rejection> {
+        let here = caller.here.ok_or(Rejection::NotInSession)?;
         let party = here.party.id;
         let audience = here.party.audience;
         // Neither a hidden party nor an invited colleague can end the chat by leaving.
@@ -182,28 +182,28 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(crate) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Refusal> {
+    pub(crate) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Rejection> {
         let staff = caller.here.is_some() && caller.rank == Rank::Agent && caller.is_visible();
         if !staff && !caller.can_manage() {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
-        let audience = self.state.find(party).ok_or(Refusal::NoParty)?.party.audience;
+        let audience = self.state.find(party).ok_or(Rejection::NoParty)?.party.audience;
         // An agent must not learn of a silent supervisor.
         if staff && audience == Audience::Supervisors {
-            return Err(Refusal::NoParty);
+            return Err(Rejection::NoParty);
         }
         let what = EventKind::Left { party, reason: LeaveReason::Removed, then: AfterLeave::Keep };
         self.push(caller.by.clone(), audience, what);
         Ok(())
     }
 
-    pub(crate) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    pub(crate) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Rejection> {
         let hidden_agent = caller.rank == Rank::Agent && !caller.is_visible();
         if caller.rank == Rank::Bot || hidden_agent {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if caller.here.is_none() && !caller.can_manage() && !caller.is_inbox_member {
-            return Err(Refusal::NotInSession);
+            return Err(Rejection::NotInSession);
         }
         self.push(
             caller.by.clone(),

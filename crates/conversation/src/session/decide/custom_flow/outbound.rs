@@ -13,7 +13,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
 use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
-use crate::session::{DecisionContext, OutboundId, Refusal, Session};
+use crate::session::{DecisionContext, OutboundId, Rejection, Session};
 
 /// The result of a step whose bot did not respond.
 const FAILED: &str = "failed";
@@ -31,9 +31,9 @@ impl Session {
     }
 
     /// Whether a bot's response is acceptable.
-    pub fn check_turn(&self, acts: &[BotAct], done: Option<&str>, center: &Center) -> Result<(), Refusal> {
+    pub fn check_turn(&self, acts: &[BotAct], done: Option<&str>, center: &Center) -> Result<(), Rejection> {
         if acts.len() > BOT_ACTS {
-            return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
+            return Err(Rejection::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
         }
         for act in acts {
             match act {
@@ -42,10 +42,10 @@ impl Session {
                 BotAct::Set(set) if set.keys().all(|key| may_write(Rank::Program, key)) => {
                     validate::data(&self.data, set, &[])?;
                 }
-                BotAct::Set(_) => return Err(Refusal::WrongNamespace),
+                BotAct::Set(_) => return Err(Rejection::WrongNamespace),
                 BotAct::Tags(change) => self.check_tags(change, center)?,
                 BotAct::Propose(_) if done.is_some() => {
-                    return Err(Refusal::Malformed {
+                    return Err(Rejection::Malformed {
                         field: "done",
                         wants: "cannot be combined with an action",
                     });
@@ -90,9 +90,9 @@ impl DecisionBuilder<'_> {
         seq: Seq,
         result: &str,
         keep: &BTreeMap<String, String>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if caller.rank != Rank::Program {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let at = self.state.flow.as_ref().filter(|at| at.begun);
         let own = at.and_then(|at| at.own.as_ref());
@@ -111,9 +111,9 @@ impl DecisionBuilder<'_> {
         seq: Seq,
         acts: &[BotAct],
         done: Option<&str>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if caller.rank != Rank::Program {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let own = self.state.flow.as_ref().filter(|at| at.begun).and_then(|at| at.own.as_ref());
         let bot = own.and_then(|own| own.bot.as_ref()).filter(|_| !self.state.is_bot_held());

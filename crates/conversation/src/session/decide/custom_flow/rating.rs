@@ -12,7 +12,7 @@ use crate::session::email::{
 use crate::session::event::{Actor, ChannelEvent, CloseReason, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::sanitize::validate;
-use crate::session::{DecisionContext, Refusal, Session};
+use crate::session::{DecisionContext, Rejection, Session};
 
 impl Session {
     /// After the close, the customer may only answer the flow's question, or say goodbye.
@@ -21,7 +21,7 @@ impl Session {
         request: &ActRequest,
         rules: &'a DecisionContext<'a>,
         now: Time,
-    ) -> Result<Option<DecisionBuilder<'a>>, Refusal> {
+    ) -> Result<Option<DecisionBuilder<'a>>, Rejection> {
         let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All, reply_to }) =
             (&request.by, &request.act)
         else {
@@ -51,10 +51,10 @@ impl Session {
         (id, text): (&MessageId, &str),
         rules: &'a DecisionContext<'a>,
         now: Time,
-    ) -> Result<DecisionBuilder<'a>, Refusal> {
+    ) -> Result<DecisionBuilder<'a>, Rejection> {
         let step = if id.0 == RATING_COMMENT_ID { survey::COMMENT } else { survey::STARS };
         if !self.is_surveyed(party, rules) || !self.is_at_step(step) {
-            return Err(Refusal::Closed);
+            return Err(Rejection::Closed);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         if id.0 == RATING_CHECK_ID {
@@ -62,7 +62,7 @@ impl Session {
         }
         validate::text("text", text)?;
         if step == survey::STARS && !self.fits_question(text, rules) {
-            return Err(Refusal::Malformed { field: "score", wants: "must be from 1 to 5" });
+            return Err(Rejection::Malformed { field: "score", wants: "must be from 1 to 5" });
         }
         builder.push(Actor::Party(party), Audience::All, EventKind::message(text));
         builder.drafts[0].id = Some(id.clone());

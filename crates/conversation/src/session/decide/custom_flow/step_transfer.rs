@@ -6,7 +6,7 @@ use holdfast_base::types::{Audience, PartyId};
 use super::FlowPosition;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{ConcludeReason, EventKind, OfferEnd, Target};
-use crate::session::{Refusal, Session, Work};
+use crate::session::{Rejection, Session, Work};
 
 /// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
 const RETURN_FOR: u64 = 120_000;
@@ -25,11 +25,11 @@ impl<'a> DecisionBuilder<'a> {
         caller: &Caller<'_>,
         step: &str,
         returns: bool,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
-        let (position, place) = self.find_target_step(step).ok_or(Refusal::NoTarget)?;
+        let (position, place) = self.find_target_step(step).ok_or(Rejection::NoTarget)?;
         if !self.state.has_customer() {
-            return Err(Refusal::NoParty);
+            return Err(Rejection::NoParty);
         }
         let by = caller.by_name();
         let target = Target::Step { step: step.to_owned(), returns };

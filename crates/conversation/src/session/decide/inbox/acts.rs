@@ -11,7 +11,7 @@ use crate::session::event::{
     UnparkReason,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, Phase, Presence, Refusal, SPAM, Session};
+use crate::session::{Decision, Phase, Presence, Rejection, SPAM, Session};
 
 /// The disposition of spam. A service need not list it.
 const SPAM_CODE: &str = "spam";
@@ -23,29 +23,29 @@ impl Session {
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let (act, after) = (&request.act, request.after);
         let is_guarded = matches!(act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. });
         if is_guarded && caller.rank == Rank::Customer {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let is_reply = matches!(act, Act::Reply { .. })
             || matches!(act, Act::Send { audience, .. } if self.reaches_customer(*audience));
         let is_agent = matches!(caller.rank, Rank::Agent | Rank::Supervisor);
         let failure = self.actions.as_ref().and_then(|actions| actions.last_failure);
         if after.is_some() && failure > after && (is_guarded || is_reply && is_agent) {
-            return Err(Refusal::UnreadMessages);
+            return Err(Rejection::UnreadMessages);
         }
         if !is_guarded {
             return Ok(());
         }
         if after.is_none() {
-            return Err(Refusal::Malformed { field: "after", wants: "is required with `unless_answered`" });
+            return Err(Rejection::Malformed { field: "after", wants: "is required with `unless_answered`" });
         }
         let state = &self.inbox;
         let is_own = caller.agent.is_some() && caller.agent == state.replier.as_ref();
         let latest = if is_own { state.other_reply } else { state.reply };
-        if latest > after { Err(Refusal::AlreadyAnswered) } else { Ok(()) }
+        if latest > after { Err(Rejection::AlreadyAnswered) } else { Ok(()) }
     }
 }
 
@@ -73,10 +73,10 @@ impl DecisionBuilder<'_> {
         mut self,
         agent: &AgentId,
         request: &ActRequest,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if self.state.present.len() >= limits::PARTIES {
             let earliest = self.state.present.iter().find(|here| here.party.agent.is_some());
-            let full = Refusal::TooLarge { field: "parties", limit: limits::PARTIES as u64 };
+            let full = Rejection::TooLarge { field: "parties", limit: limits::PARTIES as u64 };
             let party = earliest.ok_or(full)?.party.id;
             self.party_event(
                 party,
@@ -101,11 +101,11 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         pull: &Pull,
-    ) -> Result<(), Refusal> {
-        let agent = caller.agent.filter(|_| caller.is_inbox_member).ok_or(Refusal::NotAllowed)?;
+    ) -> Result<(), Rejection> {
+        let agent = caller.agent.filter(|_| caller.is_inbox_member).ok_or(Rejection::NotAllowed)?;
         if pull.reservation.is_some() || pull.to.is_some() {
             // It entered the inbox while capacity was reserved, which only a rejection releases.
-            return Err(Refusal::NoOffer);
+            return Err(Rejection::NoOffer);
         }
         if self.state.completion().is_some_and(|completion| completion.by == caller.by_name()) {
             // It keeps the assignee.
@@ -114,7 +114,7 @@ impl DecisionBuilder<'_> {
         self.cancel_completion(caller.by_name());
         let current = self.state.inbox_assignee();
         if current.is_some() && current != Some(agent) && current != pull.from.as_ref() {
-            return Err(Refusal::AlreadyAssigned);
+            return Err(Rejection::AlreadyAssigned);
         }
         if current != Some(agent) || self.state.is_parked() {
             self.unpark(&caller.by_name(), UnparkReason::Pull);
@@ -128,7 +128,7 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         target: &Target,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.push(caller.by_name(), Audience::Staff, EventKind::Transferred(target.clone()));
         let assignee = if let Target::Agent(agent) = target {
             self.require_team_member(agent)?;
@@ -143,11 +143,11 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(in crate::session::decide) fn require_team_member(&self, agent: &AgentId) -> Result<(), Refusal> {
+    pub(in crate::session::decide) fn require_team_member(&self, agent: &AgentId) -> Result<(), Rejection> {
         if self.rules.center.is_team_member(agent, self.state.unit()) {
             Ok(())
         } else {
-            Err(Refusal::NoTarget)
+            Err(Rejection::NoTarget)
         }
     }
 
@@ -162,7 +162,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         (disposition, note): (Option<&str>, Option<&str>),
         is_spam: bool,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
         if is_spam {
             self.mark_spam(caller.by.clone(), caller.staff_audience());

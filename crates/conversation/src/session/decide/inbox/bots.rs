@@ -10,7 +10,7 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::{Decision, DecisionContext, Presence, Refusal, Session, Work};
+use crate::session::{Decision, DecisionContext, Presence, Rejection, Session, Work};
 
 impl Session {
     /// The current step, unless it is a queue.
@@ -84,7 +84,7 @@ impl Session {
         request: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.leave_bot(None);
         let state = &*builder.state;

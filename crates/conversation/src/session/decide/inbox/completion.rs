@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{Audience, Seq};
 
-use crate::session::Refusal;
+use crate::session::Rejection;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, CloseReason, CompleteAs, Completing, EventKind, UnparkReason};
 
@@ -19,7 +19,7 @@ impl DecisionBuilder<'_> {
         note: Option<&str>,
         outcome: CompleteAs,
         reply_after: Option<Seq>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.state.inbox().is_none() {
             return match outcome {
                 CompleteAs::Done => self.conclude(caller, disposition, note),
@@ -48,7 +48,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Cancels the completion for its author, and the email that was sent with it unless that has left.
-    pub(super) fn undo_completion(&mut self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    pub(super) fn undo_completion(&mut self, caller: &Caller<'_>) -> Result<(), Rejection> {
         if let Some(after) = self.state.completion().and_then(|completion| completion.plan.reply_after) {
             for message in self.state.unstarted_emails(&caller.by, after) {
                 self.cancel(caller, message)?;

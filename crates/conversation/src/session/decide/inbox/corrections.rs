@@ -7,7 +7,7 @@ use crate::session::event::{
     Actor, CloseReason, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
 };
 use crate::session::input::ActRequest;
-use crate::session::{Decision, DecisionContext, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 /// The conversations that may be merged directly into one.
 const MERGED_MAX: usize = 16;
@@ -20,7 +20,7 @@ impl Session {
         correction: &Correction,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Option<Result<Decision, Refusal>> {
+    ) -> Option<Result<Decision, Rejection>> {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let caller = || self.caller(&request.by, rules);
         let amended = match correction {
@@ -37,7 +37,7 @@ impl Session {
     }
 
     /// A forward's thread is erased with its source and hidden from exports, so it stays apart.
-    fn check_mergeable(&self, other: SessionId) -> Result<(), Refusal> {
+    fn check_mergeable(&self, other: SessionId) -> Result<(), Rejection> {
         let wants = if other == self.id {
             "must be another conversation"
         } else if !self.is_on_email() || self.is_forward() {
@@ -45,7 +45,7 @@ impl Session {
         } else {
             return Ok(());
         };
-        Err(Refusal::Malformed { field: "into", wants })
+        Err(Rejection::Malformed { field: "into", wants })
     }
 }
 
@@ -56,7 +56,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         correction: &Correction,
         after: Option<Seq>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         match correction {
             Correction::Complete { disposition, note, outcome, reply_after } => {
                 self.complete(caller, disposition.as_deref(), note.as_deref(), *outcome, *reply_after)
@@ -71,7 +71,7 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    fn link(&mut self, caller: &Caller<'_>, link: Linked) -> Result<(), Refusal> {
+    fn link(&mut self, caller: &Caller<'_>, link: Linked) -> Result<(), Rejection> {
         let is_of_forward = matches!(link.kind, LinkKind::ForwardAnswered | LinkKind::ForwardFailed)
             && caller.by == Actor::System;
         if link.kind == LinkKind::MergedFrom {
@@ -79,14 +79,14 @@ impl DecisionBuilder<'_> {
             self.state.check_mergeable(link.session)?;
             // A removed customer never waits, so the source's wait would be lost here.
             if self.state.is_customer_removed() {
-                return Err(Refusal::NotAllowed);
+                return Err(Rejection::NotAllowed);
             }
             let sources = self.state.merged_from();
             if sources.len() >= MERGED_MAX && !sources.contains(&link.session.to_string()) {
-                return Err(Refusal::TooLarge { field: "merges", limit: MERGED_MAX as u64 });
+                return Err(Rejection::TooLarge { field: "merges", limit: MERGED_MAX as u64 });
             }
         } else if !is_of_forward {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
         if is_of_forward || link.waiting_since.is_some() {
@@ -96,14 +96,14 @@ impl DecisionBuilder<'_> {
     }
 
     /// A link counts like a message, so of merges that would form a cycle at least one is rejected.
-    fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, after: Option<Seq>) -> Result<(), Refusal> {
+    fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, after: Option<Seq>) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
         self.state.check_mergeable(merge.into)?;
         self.state.check_may_close(Some(after.unwrap_or_default()))?;
         let own = self.state.waiting_since(self.rules.service);
         let has_moved = own.is_none_or(|own| merge.waiting_since.is_some_and(|moved| moved <= own));
         if !has_moved {
-            return Err(Refusal::UnreadMessages);
+            return Err(Rejection::UnreadMessages);
         }
         if merge.is_dry_run {
             return Ok(());

@@ -7,7 +7,7 @@ use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Seen};
 use crate::session::input::ActRequest;
 use crate::session::state::center::inbox::MENTIONS_MAX;
-use crate::session::{Decision, DecisionContext, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 impl Session {
     /// Stores an event only if it clears the sender's unread mark or mention.
@@ -16,8 +16,8 @@ impl Session {
         request: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
-        let Actor::Staff(agent) = &request.by else { return Err(Refusal::NotAllowed) };
+    ) -> Result<Decision, Rejection> {
+        let Actor::Staff(agent) = &request.by else { return Err(Rejection::NotAllowed) };
         let mut builder = DecisionBuilder::new(self, rules, now);
         self.reader_in(rules.center, &request.by, builder.has_role(agent, StaffRole::Supervisor))?;
         let through = request.after.unwrap_or(self.seq);
@@ -41,14 +41,14 @@ impl DecisionBuilder<'_> {
         &self,
         caller: &Caller<'_>,
         agents: &[AgentId],
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let others = self.state.mentions().iter().filter(|it| !agents.contains(&it.agent)).count();
         if others + agents.len() > MENTIONS_MAX {
-            return Err(Refusal::TooLarge { field: "mentions", limit: MENTIONS_MAX as u64 });
+            return Err(Rejection::TooLarge { field: "mentions", limit: MENTIONS_MAX as u64 });
         }
         let is_restricted = caller.staff_audience() == Audience::Supervisors;
         if is_restricted && !agents.iter().all(|agent| self.has_role(agent, StaffRole::Supervisor)) {
-            return Err(Refusal::NoTarget);
+            return Err(Rejection::NoTarget);
         }
         agents.iter().try_for_each(|agent| self.require_team_member(agent))
     }

@@ -1,7 +1,7 @@
 //! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
 use holdfast_base::types::{Audience, Seq};
-use holdfast_config::center::{FileRefusal, FileRules, ServiceText, write_size};
+use holdfast_config::center::{FileRejection, FileRules, ServiceText, write_size};
 
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
@@ -10,7 +10,7 @@ use crate::session::event::{
 };
 use crate::session::sanitize::validate;
 use crate::session::state::messaging::attachments::PendingAttachment;
-use crate::session::{Phase, Refusal, email};
+use crate::session::{Phase, Rejection, email};
 
 /// Pending attachments of one conversation. Further ones fail at once.
 const PENDING_MAX: usize = CHANNEL_FILES;
@@ -21,7 +21,7 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         stored: &AttachmentStored,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         require_system(caller)?;
         let Some(pending) = self.state.pending_attachment(stored.attachment).cloned() else { return Ok(()) };
         let is_signature = email::is_signature_file(&pending.media);
@@ -48,10 +48,10 @@ impl DecisionBuilder<'_> {
                     self.on_file_answer(&stored.name);
                 }
             }
-            Err(FileRefusal::TooLarge { limit }) => {
+            Err(FileRejection::TooLarge { limit }) => {
                 self.fail_attachment(pending.seq, AttachmentFailure::TooLarge, Some(limit))
             }
-            Err(refusal) => self.fail_attachment(pending.seq, refusal.into(), None),
+            Err(rejection) => self.fail_attachment(pending.seq, rejection.into(), None),
         }
         Ok(())
     }
@@ -60,7 +60,7 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         failed: &AttachmentFailed,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         require_system(caller)?;
         self.fail_attachment(failed.attachment, failed.why, failed.largest);
         Ok(())
@@ -85,7 +85,7 @@ impl DecisionBuilder<'_> {
         &self,
         pending: &PendingAttachment,
         stored: &AttachmentStored,
-    ) -> Result<(), FileRefusal> {
+    ) -> Result<(), FileRejection> {
         let rules = FileRules::of(self.rules.service.files.as_ref(), true);
         let rules = email::file_rules(rules, &pending.media);
         rules.admit_type(&stored.mime)?;
@@ -137,16 +137,16 @@ fn audience_of(pending: &PendingAttachment) -> Audience {
     if pending.media.details.contains_key(email::STAFF_FILE) { Audience::Staff } else { Audience::All }
 }
 
-fn require_system(caller: &Caller<'_>) -> Result<(), Refusal> {
-    if caller.by == Actor::System { Ok(()) } else { Err(Refusal::NotAllowed) }
+fn require_system(caller: &Caller<'_>) -> Result<(), Rejection> {
+    if caller.by == Actor::System { Ok(()) } else { Err(Rejection::NotAllowed) }
 }
 
-impl From<FileRefusal> for AttachmentFailure {
-    fn from(refusal: FileRefusal) -> Self {
-        match refusal {
-            FileRefusal::TooLarge { .. } | FileRefusal::Together { .. } => Self::TooLarge,
-            FileRefusal::Type => Self::Type,
-            FileRefusal::Off | FileRefusal::TooMany { .. } | FileRefusal::NoAgent => Self::NotAllowed,
+impl From<FileRejection> for AttachmentFailure {
+    fn from(rejection: FileRejection) -> Self {
+        match rejection {
+            FileRejection::TooLarge { .. } | FileRejection::Together { .. } => Self::TooLarge,
+            FileRejection::Type => Self::Type,
+            FileRejection::Off | FileRejection::TooMany { .. } | FileRejection::NoAgent => Self::NotAllowed,
         }
     }
 }

@@ -11,13 +11,13 @@ use crate::session::decide::validate;
 use crate::session::email::{CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, addresses};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, DecisionContext, Draft, Hidden, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Draft, Hidden, Rejection, Session};
 
-const INVALID: Refusal = Refusal::Malformed {
+const INVALID: Rejection = Rejection::Malformed {
     field: "cc",
     wants: "must be at most 10 email addresses that no masking rule hides",
 };
-const UNSUPPORTED: Refusal = Refusal::Malformed { field: "cc", wants: "needs an email conversation" };
+const UNSUPPORTED: Rejection = Rejection::Malformed { field: "cc", wants: "needs an email conversation" };
 
 impl Session {
     /// Adds the Cc addresses to the message or file of a request, and checks changes of the email userdata.
@@ -27,7 +27,7 @@ impl Session {
         decision: &mut Decision,
         request: &ActRequest,
         rules: &DecisionContext<'_>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let is_person = || matches!(&request.by, Actor::Staff(agent) if rules.center.agents.get(agent).is_some_and(|it| !it.is_bot));
         let list = match &request.act {
             act if act.email().is_some() => None,
@@ -39,7 +39,7 @@ impl Session {
             Act::Data { set, .. }
                 if set.contains_key(FORWARDED_TO) && self.messaging.forwards.len() >= FORWARDS_MAX =>
             {
-                return Err(Refusal::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
+                return Err(Rejection::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
             }
             Act::Reply { cc: Some(_), .. } if !self.is_on_email() => return Err(UNSUPPORTED),
             Act::Reply { cc: Some(list), .. } if !rules.masks.hide(list).hits.is_empty() => {
@@ -77,7 +77,7 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn remember_cc(&self, list: &str) -> Result<Option<Draft>, Refusal> {
+    pub(super) fn remember_cc(&self, list: &str) -> Result<Option<Draft>, Rejection> {
         if self.data.get(REPLY_CC).map_or("", String::as_str) == list {
             return Ok(None);
         }
@@ -103,7 +103,7 @@ impl Session {
     }
 }
 
-fn checked(list: &str) -> Result<&str, Refusal> {
+fn checked(list: &str) -> Result<&str, Rejection> {
     if addresses(list).count() <= CC_MAX && addresses(list).all(is_recipient) {
         Ok(list)
     } else {

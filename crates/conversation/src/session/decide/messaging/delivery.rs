@@ -11,7 +11,7 @@ use crate::session::event::{
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
-use crate::session::{Decision, DecisionContext, NextSend, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, NextSend, Phase, Rejection, Session};
 
 /// Delivery targets of one conversation.
 const TARGETS_MAX: usize = 8;
@@ -29,9 +29,9 @@ impl Session {
         record: &DeliveryRecorded,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if request.by != Actor::System {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.record_report(record, record.provider_id.as_ref().map(|_| &request.id));
@@ -103,7 +103,7 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn add_target(
         &mut self,
         target: DeliveryTarget,
-    ) -> Result<TargetId, Refusal> {
+    ) -> Result<TargetId, Rejection> {
         let target = self.with_send_delay(target);
         let is_same = |other: &DeliveryTarget| {
             (other.kind, &other.name, other.party, &other.device)
@@ -114,7 +114,7 @@ impl DecisionBuilder<'_> {
             Some(state) if state.target == target => return Ok(state.id),
             Some(state) => state.id,
             None if self.state.messaging.delivery.targets.len() >= TARGETS_MAX => {
-                return Err(Refusal::Malformed {
+                return Err(Rejection::Malformed {
                     field: "target",
                     wants: "exceeds the limit of 8 delivery targets",
                 });
@@ -303,20 +303,20 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         seq: Seq,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.may_manage_deliveries(caller)?;
         let (Some(state), Some(outbox)) =
             (self.state.channel_target(), &self.state.messaging.delivery.outbox)
         else {
-            return Err(Refusal::NoChannel);
+            return Err(Rejection::NoChannel);
         };
         let parts = self.state.email_parts(seq)?.unwrap_or_else(|| vec![seq]);
         for part in &parts {
             let is_queued = self.state.is_queued(*part);
             match outbox.find(*part) {
                 Some(tracked) if tracked.failed_part.is_some() && !is_queued => {}
-                None if !is_queued => return Err(Refusal::NoMessage),
-                Some(_) | None => return Err(Refusal::NotFailed),
+                None if !is_queued => return Err(Rejection::NoMessage),
+                Some(_) | None => return Err(Rejection::NotFailed),
             }
         }
         self.state.require_resendable(&caller.by, seq, self.rules, self.now)?;
@@ -336,9 +336,9 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         seq: Seq,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.may_manage_deliveries(caller)?;
-        let target = self.state.channel_target().ok_or(Refusal::NoChannel)?.id;
+        let target = self.state.channel_target().ok_or(Rejection::NoChannel)?.id;
         let deleted = MessageDeleted { seq, retracted: true };
         self.push(caller.by.clone(), Audience::All, EventKind::MessageDeleted(deleted));
         let skipped = DeliveryRecorded::new(target, seq, DeliveryOutcome::Skipped);
@@ -350,9 +350,9 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn may_manage_deliveries(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    fn may_manage_deliveries(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
         if matches!(caller.rank, Rank::Customer) || !caller.is_visible() {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         self.state.may_edit(caller)
     }

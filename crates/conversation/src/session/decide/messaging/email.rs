@@ -12,12 +12,12 @@ use crate::session::event::{
     ChannelEvent, ChannelReceipt, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, EventKind, MediaRef,
     TargetKind,
 };
-use crate::session::{Deferral, Refusal, email};
+use crate::session::{Deferral, Rejection, email};
 
 impl DecisionBuilder<'_> {
     /// Adds the delivery target of a new conversation on a channel. An email to a web service that is not
     /// asynchronous is deferred, as if the customer had left a message in the chat.
-    pub(super) fn add_channel_target(&mut self, channel: &str, address: &str) -> Result<(), Refusal> {
+    pub(super) fn add_channel_target(&mut self, channel: &str, address: &str) -> Result<(), Rejection> {
         let target = DeliveryTarget::new(TargetKind::Channel, channel, address);
         self.add_target(DeliveryTarget { party: self.state.channel_party(), ..target })?;
         if self.state.is_on_email()

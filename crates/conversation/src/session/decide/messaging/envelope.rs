@@ -16,13 +16,17 @@ use crate::session::event::{
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
 use crate::session::state::messaging::sending::Sender;
-use crate::session::{DecisionContext, Draft, Refusal, Session};
+use crate::session::{DecisionContext, Draft, Rejection, Session};
 
-const UNSUPPORTED: Refusal = Refusal::Malformed { field: "email", wants: "needs an email conversation" };
+const UNSUPPORTED: Rejection = Rejection::Malformed { field: "email", wants: "needs an email conversation" };
 
 impl Session {
     /// The envelope of an outgoing email, without the number of its parts.
-    fn outgoing_envelope(&self, asked: &Envelope, rules: &DecisionContext<'_>) -> Result<Envelope, Refusal> {
+    fn outgoing_envelope(
+        &self,
+        asked: &Envelope,
+        rules: &DecisionContext<'_>,
+    ) -> Result<Envelope, Rejection> {
         let target = &self.channel_target().filter(|_| self.is_on_email()).ok_or(UNSUPPORTED)?.target;
         let mailbox = rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
         let mut count = 0;
@@ -32,13 +36,13 @@ impl Session {
             {
                 let wants =
                     "must be email addresses that no masking rule hides, at most 10 in `cc` and `bcc`";
-                return Err(Refusal::Malformed { field, wants });
+                return Err(Rejection::Malformed { field, wants });
             }
         }
         let is_hidden = |address: &&str| !addresses(&asked.cc).any(|it| it.eq_ignore_ascii_case(address));
         let bcc: Vec<&str> = addresses(&asked.bcc).filter(is_hidden).collect();
         Ok(Envelope {
-            from: mailbox.ok_or(Refusal::NoChannel)?.address().to_owned(),
+            from: mailbox.ok_or(Rejection::NoChannel)?.address().to_owned(),
             to: rules.masks.hide(ChannelAddress::split_email(&target.address).0).text.into_owned(),
             cc: self.recipients(&asked.cc),
             bcc: self.recipients(&bcc.join(",")),
@@ -56,14 +60,14 @@ impl Session {
         message: (&str, Option<&Rich>, Option<Seq>),
         email: &WholeEmail,
         rules: &DecisionContext<'_>,
-    ) -> Result<(Vec<Draft>, Option<Draft>), Refusal> {
+    ) -> Result<(Vec<Draft>, Option<Draft>), Rejection> {
         let mut drafts = Vec::new();
         if !message.0.is_empty() || email.files.is_empty() {
             drafts = self.message(caller, message, Audience::All)?.drafts;
         }
         for file in &email.files {
             if !matches!(file, Notice::File { .. }) {
-                return Err(Refusal::NotAllowed);
+                return Err(Rejection::NotAllowed);
             }
             drafts.extend(self.notice(caller, file, Audience::All, rules)?.drafts);
         }
@@ -71,32 +75,32 @@ impl Session {
             drafts.into_iter().partition(|draft| matches!(draft.what, EventKind::Back(_)));
         let is_staff = caller.rank != Rank::Customer && self.sender(&caller.by) != Sender::Automatic;
         if !is_staff || parts.iter().any(|part| part.audience != Audience::All) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         // Its last parts would otherwise fail alone.
         let queued = self.messaging.delivery.outbox.as_ref().map_or(0, |outbox| outbox.queue.len());
         if queued + parts.len() > QUEUED_MESSAGES_MAX {
-            return Err(Refusal::TooLarge { field: "waiting messages", limit: QUEUED_MESSAGES_MAX as u64 });
+            return Err(Rejection::TooLarge { field: "waiting messages", limit: QUEUED_MESSAGES_MAX as u64 });
         }
         Ok((parts, returns.pop()))
     }
 
     /// The events of the whole email that starts with this one; `None` if it is part of none.
-    pub(super) fn email_parts(&self, seq: Seq) -> Result<Option<Vec<Seq>>, Refusal> {
+    pub(super) fn email_parts(&self, seq: Seq) -> Result<Option<Vec<Seq>>, Rejection> {
         let Some(outbox) = self.messaging.delivery.outbox.as_deref() else { return Ok(None) };
         let queued = outbox.queue.iter().find(|it| it.message == seq).map(|it| it.email);
         match queued.or_else(|| outbox.find(seq).map(|it| it.email)).flatten() {
             None => Ok(None),
             Some((first, last)) if first == seq => Ok(Some((first.0..=last.0).map(Seq).collect())),
             Some(_) => {
-                Err(Refusal::Malformed { field: "seq", wants: "must be the first event of its email" })
+                Err(Rejection::Malformed { field: "seq", wants: "must be the first event of its email" })
             }
         }
     }
 }
 
 impl DecisionBuilder<'_> {
-    pub(in crate::session::decide) fn whole_reply(&mut self, request: &ActRequest) -> Result<(), Refusal> {
+    pub(in crate::session::decide) fn whole_reply(&mut self, request: &ActRequest) -> Result<(), Rejection> {
         let Act::Reply { text, rich, reply_to, email: Some(email), .. } = &request.act else { return Ok(()) };
         let first = if request.act.has_only_steps() {
             Some(self.state.seq.next())
@@ -115,9 +119,9 @@ impl DecisionBuilder<'_> {
         request: &ActRequest,
         message: (&str, Option<&Rich>, Option<Seq>),
         whole: &WholeEmail,
-    ) -> Result<Seq, Refusal> {
+    ) -> Result<Seq, Rejection> {
         if self.state.is_on_email() {
-            return Err(Refusal::Malformed {
+            return Err(Rejection::Malformed {
                 field: "message",
                 wants: "must be `email` in this conversation",
             });
@@ -136,7 +140,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Tags and transfers the conversation, under the rules of the separate acts.
-    fn take_steps(&mut self, request: &ActRequest, whole: &WholeEmail) -> Result<(), Refusal> {
+    fn take_steps(&mut self, request: &ActRequest, whole: &WholeEmail) -> Result<(), Rejection> {
         if let Some(change) = &whole.tags {
             let state = Session::clone(&self.state);
             self.change_tags(&state.caller(&request.by, self.rules)?, change)?;
@@ -147,15 +151,15 @@ impl DecisionBuilder<'_> {
             let caller = state.caller(&request.by, self.rules)?;
             self.unpark(&caller.by, UnparkReason::Staff);
             // A consultant's capacity can be reserved only for a transfer by itself.
-            self.transfer(&caller, &target).map_err(|refusal| {
-                if matches!(refusal, Refusal::NeedsCapacity(_)) { Refusal::NoTarget } else { refusal }
+            self.transfer(&caller, &target).map_err(|rejection| {
+                if matches!(rejection, Rejection::NeedsCapacity(_)) { Rejection::NoTarget } else { rejection }
             })?;
         }
         Ok(())
     }
 
     /// Adds the request's whole email, if it has one, and returns its first event.
-    pub(super) fn push_email(&mut self, request: &ActRequest) -> Result<Option<Seq>, Refusal> {
+    pub(super) fn push_email(&mut self, request: &ActRequest) -> Result<Option<Seq>, Rejection> {
         let Some((text, email)) = request.act.email() else { return Ok(None) };
         let caller = self.state.caller(&request.by, self.rules)?;
         let envelope = self.state.outgoing_envelope(&email.envelope, self.rules)?;
@@ -181,11 +185,15 @@ impl DecisionBuilder<'_> {
     }
 
     /// Completes or snoozes the conversation as the email that starts with `first` asks.
-    pub(super) fn after_sending(&mut self, request: &ActRequest, first: Option<Seq>) -> Result<(), Refusal> {
+    pub(super) fn after_sending(
+        &mut self,
+        request: &ActRequest,
+        first: Option<Seq>,
+    ) -> Result<(), Rejection> {
         let then = request.act.email().and_then(|(_, email)| email.then.as_ref());
         let Some((then, first)) = then.zip(first) else { return Ok(()) };
         if request.after.is_some_and(|after| self.state.park.customer_wrote > after) {
-            return Err(Refusal::UnreadMessages);
+            return Err(Rejection::UnreadMessages);
         }
         self.settle();
         let state = Session::clone(&self.state);
@@ -200,14 +208,14 @@ impl DecisionBuilder<'_> {
     }
 
     /// Cancels all parts of an email, and a snooze that followed it. A retraction also ends a completion.
-    pub(super) fn undo_email(&mut self, caller: &Caller<'_>, parts: &[Seq]) -> Result<(), Refusal> {
+    pub(super) fn undo_email(&mut self, caller: &Caller<'_>, parts: &[Seq]) -> Result<(), Rejection> {
         let Some(first) = parts.first().copied() else { return Ok(()) };
         let is_next = self.state.next_send().is_some_and(|next| next.message == first);
         if !self.state.is_queued(first) || is_next && !self.state.has_unstarted_email() {
-            return Err(Refusal::AlreadySent);
+            return Err(Rejection::AlreadySent);
         }
         if self.state.messaging.moderation.retractions.len() >= RETRACTIONS_MAX {
-            return Err(Refusal::RetractExpired);
+            return Err(Rejection::RetractExpired);
         }
         for part in parts {
             self.cancel(caller, *part)?;

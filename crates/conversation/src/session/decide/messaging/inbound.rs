@@ -15,9 +15,9 @@ use crate::session::event::{
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
-use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Refusal, Session, email};
+use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Rejection, Session, email};
 
-const NO_CONTENT: Refusal = Refusal::Malformed { field: "text", wants: "is empty" };
+const NO_CONTENT: Rejection = Rejection::Malformed { field: "text", wants: "is empty" };
 
 impl Session {
     pub(super) fn receive_channel_event(
@@ -26,9 +26,9 @@ impl Session {
         event: &ChannelEvent,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if request.by != Actor::System {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let reading =
             self.read_message(event, rules).filter(|_| !event.is_automatic_reply() && !event.is_note());
@@ -80,7 +80,7 @@ impl Session {
         }
         builder.attach_received_envelope(event);
         if self.phase == Phase::Stopped && builder.drafts.is_empty() {
-            return Err(Refusal::Stopped);
+            return Err(Rejection::Stopped);
         }
         Ok(builder.finish())
     }
@@ -99,7 +99,7 @@ impl DecisionBuilder<'_> {
         id: &MessageId,
         event: &ChannelEvent,
         reading: Reading<'_>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let Reading { text, files, answer, meaning } = reading;
         // The first message cannot answer a question that the flow has yet to ask.
         let may_answer = self.state.phase != Phase::NotCreated && self.state.paused().is_none();
@@ -128,7 +128,7 @@ impl DecisionBuilder<'_> {
         id: &MessageId,
         event: &ChannelEvent,
         message: &ChannelMessage,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let is_new = self.state.phase == Phase::NotCreated;
         self.open_on_channel(&Actor::System, event)?;
         let by = Actor::Integration(event.channel.clone());
@@ -149,7 +149,7 @@ impl DecisionBuilder<'_> {
 
     /// Stores another person's email and its files for staff only. In a forward's thread, it may start a
     /// conversation.
-    fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) -> Result<(), Refusal> {
+    fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) -> Result<(), Rejection> {
         if self.state.phase == Phase::NotCreated {
             self.open_on_channel(&Actor::System, event)?;
             self.keep(event.data.clone());
@@ -180,17 +180,17 @@ impl DecisionBuilder<'_> {
     }
 
     /// Creates the conversation if necessary, brings its opt-out up to date, and returns the customer.
-    fn open_on_channel(&mut self, creator: &Actor, event: &ChannelEvent) -> Result<PartyId, Refusal> {
+    fn open_on_channel(&mut self, creator: &Actor, event: &ChannelEvent) -> Result<PartyId, Rejection> {
         if let Some(init) = event.init.as_deref().filter(|_| self.state.phase == Phase::NotCreated) {
             let nick = nick_of(event).unwrap_or_else(|| DEFAULT_NICK.to_owned());
             self.create(creator, init, Some(&nick), None)?;
             self.add_channel_target(&event.channel, &event.address)?;
         }
         if self.state.channel().is_none() {
-            return self.state.emailed_party().ok_or(Refusal::NoParty);
+            return self.state.emailed_party().ok_or(Rejection::NoParty);
         }
         self.update_opt_out(event);
-        self.state.channel_party().ok_or(Refusal::NoParty)
+        self.state.channel_party().ok_or(Rejection::NoParty)
     }
 
     /// Stores the name of a customer who has none yet, and the entry point.
@@ -213,7 +213,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Applies a change of the opt-out, and the profile and new address if the event has them.
-    fn update_address(&mut self, event: &ChannelEvent) -> Result<(), Refusal> {
+    fn update_address(&mut self, event: &ChannelEvent) -> Result<(), Rejection> {
         self.update_opt_out(event);
         if self.state.is_open_on_channel() {
             self.update_profile(event);
@@ -226,7 +226,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Adds the events of one provider message. The first has its id, so that quotes and duplicates find it.
-    fn push_content(&mut self, by: &Actor, id: &MessageId, events: Vec<EventKind>) -> Result<(), Refusal> {
+    fn push_content(&mut self, by: &Actor, id: &MessageId, events: Vec<EventKind>) -> Result<(), Rejection> {
         if events.is_empty() {
             return Err(NO_CONTENT);
         }
@@ -243,9 +243,9 @@ impl DecisionBuilder<'_> {
         self.channel_receipt(receipt, id.map(|id| (event.provider_id.as_str(), id)));
     }
 
-    fn react(&mut self, event: &ChannelEvent, emoji: Option<&str>) -> Result<(), Refusal> {
-        let by = self.state.channel_party().map(Actor::Party).ok_or(Refusal::NoParty)?;
-        let seq = event.referenced.ok_or(Refusal::NoMessage)?.seq;
+    fn react(&mut self, event: &ChannelEvent, emoji: Option<&str>) -> Result<(), Rejection> {
+        let by = self.state.channel_party().map(Actor::Party).ok_or(Rejection::NoParty)?;
+        let seq = event.referenced.ok_or(Rejection::NoMessage)?.seq;
         let emoji = emoji.filter(|emoji| !emoji.is_empty()).map(str::to_owned);
         let is_reply = emoji.is_some();
         self.push(by, Audience::All, EventKind::Reaction(Reaction { seq, emoji }));
@@ -255,7 +255,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn edit(&mut self, event: &ChannelEvent, text: &str) -> Result<(), Refusal> {
+    fn edit(&mut self, event: &ChannelEvent, text: &str) -> Result<(), Rejection> {
         let (by, seq, _) = self.own_message(event)?;
         if text.trim().is_empty() {
             return Err(NO_CONTENT);
@@ -266,7 +266,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Deletes the message with its caption and all of its files.
-    fn unsend(&mut self, event: &ChannelEvent) -> Result<(), Refusal> {
+    fn unsend(&mut self, event: &ChannelEvent) -> Result<(), Rejection> {
         let (by, first, following) = self.own_message(event)?;
         for seq in (first.0..=first.0 + u64::from(following)).map(Seq) {
             let deleted = MessageDeleted { seq, retracted: false };
@@ -276,9 +276,9 @@ impl DecisionBuilder<'_> {
     }
 
     /// The customer, their message that the event refers to, and the number of its further events.
-    fn own_message(&self, event: &ChannelEvent) -> Result<(Actor, Seq, u32), Refusal> {
-        let message = event.referenced.filter(|message| message.is_customers).ok_or(Refusal::NotAllowed)?;
-        let party = self.state.channel_party().ok_or(Refusal::NoParty)?;
+    fn own_message(&self, event: &ChannelEvent) -> Result<(Actor, Seq, u32), Rejection> {
+        let message = event.referenced.filter(|message| message.is_customers).ok_or(Rejection::NotAllowed)?;
+        let party = self.state.channel_party().ok_or(Rejection::NoParty)?;
         Ok((Actor::Party(party), message.seq, message.following))
     }
 

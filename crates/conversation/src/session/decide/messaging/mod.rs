@@ -18,7 +18,7 @@ use holdfast_base::types::Time;
 
 use crate::session::event::{ActionCommand, Actor, EventKind, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, DecisionContext, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 /// Events after `Stopped`, each of which may be a part of the record. People may use only the first half.
 const LATE_EVENTS_MAX: u64 = 1_024;
@@ -26,7 +26,7 @@ const LATE_EVENTS_MAX: u64 = 1_024;
 impl Session {
     /// Rejects a decision that would add too many events to a stopped conversation. Redactions have their own
     /// limit.
-    pub(super) fn limit_late_events(&self, act: &Act, decision: Decision) -> Result<Decision, Refusal> {
+    pub(super) fn limit_late_events(&self, act: &Act, decision: Decision) -> Result<Decision, Rejection> {
         let (Some(stopped), Some(first)) = (self.stopped_seq(), decision.drafts.first()) else {
             return Ok(decision);
         };
@@ -35,7 +35,7 @@ impl Session {
         let limit = if is_by_person { LATE_EVENTS_MAX / 2 } else { LATE_EVENTS_MAX };
         let is_limited = act.may_follow_stop() && !matches!(act, Act::Redact { .. });
         if is_limited && self.seq.0 - stopped.0 >= limit {
-            return Err(Refusal::TooLarge { field: "events", limit });
+            return Err(Rejection::TooLarge { field: "events", limit });
         }
         Ok(decision)
     }
@@ -47,7 +47,7 @@ impl Session {
         request: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Option<Result<Decision, Refusal>> {
+    ) -> Option<Result<Decision, Rejection>> {
         if let Act::ReceiveChannelEvent(event) = &request.act {
             Some(self.receive_channel_event(request, event, rules, now))
         } else if let Act::RecordDelivery(record) = &request.act {

@@ -9,14 +9,14 @@ use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, MessageDeleted, MessageRedacted};
 use crate::session::redaction::{FIELD_REDACTIONS_MAX, RANGES_MAX, REDACTIONS_MAX};
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX, StaffMessage};
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Phase, Rejection, Session};
 
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn retract(
         &mut self,
         caller: &Caller<'_>,
         seq: Seq,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if let Some(parts) = self.state.email_parts(seq)? {
             return self.undo_email(caller, &parts);
         }
@@ -29,14 +29,14 @@ impl DecisionBuilder<'_> {
             return Ok(());
         }
         if self.state.channel().is_some() && self.state.reaches_customer(message.audience) {
-            return Err(Refusal::AlreadySent);
+            return Err(Rejection::AlreadySent);
         }
         let within = self.rules.service.retract_within;
         if within == 0 {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if self.now > message.at.plus(within) || retractions.len() >= RETRACTIONS_MAX {
-            return Err(Refusal::RetractExpired);
+            return Err(Rejection::RetractExpired);
         }
         let deleted = MessageDeleted { seq, retracted: true };
         self.push(caller.by.clone(), message.audience, EventKind::MessageDeleted(deleted));
@@ -46,12 +46,12 @@ impl DecisionBuilder<'_> {
 
 impl MessageRedacted {
     /// The checks that need neither the state nor the text.
-    pub fn check(&self, by: &Actor) -> Result<(), Refusal> {
+    pub fn check(&self, by: &Actor) -> Result<(), Rejection> {
         if matches!(by, Actor::Party(_)) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if self.ranges.len() > RANGES_MAX {
-            return Err(Refusal::TooLarge { field: "ranges", limit: RANGES_MAX as u64 });
+            return Err(Rejection::TooLarge { field: "ranges", limit: RANGES_MAX as u64 });
         }
         Ok(())
     }
@@ -64,17 +64,17 @@ impl Session {
         (redaction, audience): (&MessageRedacted, Audience),
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         redaction.check(by)?;
         let audience = match self.phase {
-            Phase::NotCreated => return Err(Refusal::NoSession),
+            Phase::NotCreated => return Err(Rejection::NoSession),
             Phase::Online | Phase::Offline => audience,
             Phase::Stopped if self.awaits_webhooks() => Audience::Nobody,
             // An earlier owner may have begun the record, whose content must be the same for every writer.
-            Phase::Stopped => return Err(Refusal::Stopped),
+            Phase::Stopped => return Err(Rejection::Stopped),
         };
         if redaction.seq > self.seq {
-            return Err(Refusal::NoMessage);
+            return Err(Rejection::NoMessage);
         }
         let earlier = &self.messaging.moderation.redactions;
         if earlier.iter().any(|it| it.includes(redaction)) {
@@ -82,7 +82,7 @@ impl Session {
         }
         let limit = if redaction.field.is_some() { FIELD_REDACTIONS_MAX } else { REDACTIONS_MAX };
         if earlier.iter().filter(|it| it.field.is_some() == redaction.field.is_some()).count() >= limit {
-            return Err(Refusal::TooLarge { field: "redactions", limit: limit as u64 });
+            return Err(Rejection::TooLarge { field: "redactions", limit: limit as u64 });
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.push(by.clone(), audience, EventKind::MessageRedacted(redaction.clone()));
@@ -90,18 +90,18 @@ impl Session {
     }
 
     /// Message `seq`, if the caller wrote it, in this stay or an earlier one.
-    fn own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Refusal> {
-        let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
-        caller.here.ok_or(Refusal::NotInSession)?;
+    fn own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Rejection> {
+        let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
+        caller.here.ok_or(Rejection::NotInSession)?;
         let messages = &self.messaging.moderation.retractable;
         let is_own =
             |message: &&StaffMessage| self.stays_of(agent).iter().any(|(id, _)| *id == message.author);
         match messages.iter().find(|message| message.seq == seq).filter(is_own) {
             Some(message) => Ok(*message),
             None if messages.len() >= RETRACTABLE_MAX && seq < messages[0].seq => {
-                Err(Refusal::RetractExpired)
+                Err(Rejection::RetractExpired)
             }
-            None => Err(Refusal::NotAllowed),
+            None => Err(Rejection::NotAllowed),
         }
     }
 

@@ -13,7 +13,7 @@ use crate::session::event::{
 };
 use crate::session::input::Act;
 use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
-use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Present, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Present, Rejection, Session};
 
 /// Push targets of one conversation.
 const DEVICES_MAX: usize = 3;
@@ -33,13 +33,13 @@ impl Session {
         removal: &RemoveDeliveryTarget,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let party = match (self.phase, by) {
-            (Phase::NotCreated, _) => return Err(Refusal::NoSession),
-            (Phase::Stopped, _) => return Err(Refusal::Stopped),
+            (Phase::NotCreated, _) => return Err(Rejection::NoSession),
+            (Phase::Stopped, _) => return Err(Rejection::Stopped),
             (Phase::Online | Phase::Offline, Actor::Party(party)) => *party,
             (Phase::Online | Phase::Offline, Actor::Staff(_) | Actor::Integration(_) | Actor::System) => {
-                return Err(Refusal::NotAllowed);
+                return Err(Rejection::NotAllowed);
             }
         };
         let is_named = |target: &DeliveryTarget| {
@@ -191,10 +191,10 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         requested: &DeliveryTarget,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let here = caller.here.filter(|_| caller.rank == Rank::Customer && self.state.channel().is_none());
         let is_device = requested.kind == TargetKind::Push && requested.device.is_some();
-        let party = here.filter(|_| is_device).ok_or(Refusal::NotAllowed)?.party.id;
+        let party = here.filter(|_| is_device).ok_or(Rejection::NotAllowed)?.party.id;
         let mut target = DeliveryTarget {
             party: Some(party),
             device: requested.device.clone(),

@@ -12,7 +12,7 @@ use crate::session::email::{
 };
 use crate::session::event::{Actor, ChannelEvent, EventKind};
 use crate::session::waiting::RETURNED_WAIT;
-use crate::session::{Phase, Refusal};
+use crate::session::{Phase, Rejection};
 
 const SUGGESTIONS_MAX: usize = 2 * CC_MAX;
 
@@ -52,15 +52,15 @@ impl DecisionBuilder<'_> {
         &mut self,
         by: &Actor,
         copy: SessionId,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.state.phase == Phase::NotCreated {
-            return Err(Refusal::NoSession);
+            return Err(Rejection::NoSession);
         }
         if *by != Actor::System {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if self.state.messaging.forwards.len() >= FORWARDS_MAX {
-            return Err(Refusal::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
+            return Err(Rejection::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
         }
         let set = BTreeMap::from([(FORWARDED_TO.to_owned(), copy.to_string())]);
         self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });

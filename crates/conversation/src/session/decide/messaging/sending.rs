@@ -13,7 +13,7 @@ use crate::session::event::{
     AUTOMATIC_MESSAGES, Actor, DeliveryReason, EventKind, HOUR, MessageMeta, Notice,
 };
 use crate::session::state::messaging::sending::Sender;
-use crate::session::{Decision, DecisionContext, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 impl Session {
     /// Decides a message, which may be a template.
@@ -24,19 +24,22 @@ impl Session {
         audience: Audience,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         let Some(Rich::Template(asked)) = rich else {
             let decision = self.message(caller, (text, rich, reply_to), audience)?;
             return self.admit_to_channel(decision, rules, now);
         };
         if caller.rank == Rank::Customer {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let (text, template) = self.fill_template(asked, rules, now)?;
         let mut decision = self.message(caller, (&text, None, reply_to), audience)?;
         let Some(draft) = decision.drafts.first_mut() else { return Ok(decision) };
         if self.channel_sender(&draft.by, draft.audience, &draft.what).is_none() {
-            return Err(Refusal::Malformed { field: "template", wants: "can be sent only to the customer" });
+            return Err(Rejection::Malformed {
+                field: "template",
+                wants: "can be sent only to the customer",
+            });
         }
         if let EventKind::Message { rich, .. } = &mut draft.what {
             *rich = Some(Box::new(Rich::Template(template)));
@@ -50,7 +53,7 @@ impl Session {
         decision: Decision,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if let Some(draft) = decision.drafts.first()
             && self.channel_sender(&draft.by, draft.audience, &draft.what).is_some()
         {
@@ -67,7 +70,7 @@ impl Session {
         seq: Seq,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.require_sendable(by, seq == self.messaging.sending.last_template, rules, now)
     }
 
@@ -77,14 +80,14 @@ impl Session {
         is_template: bool,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         match self.check_sending(self.sender(by), is_template, rules, now) {
             Ok(()) => Ok(()),
-            Err(DeliveryReason::OptedOut) => Err(Refusal::OptedOut),
+            Err(DeliveryReason::OptedOut) => Err(Rejection::OptedOut),
             Err(DeliveryReason::AutomaticLimit) => {
-                Err(Refusal::TooFast { retry_ms: self.automatic_pause(now).unwrap_or(0) })
+                Err(Rejection::TooFast { retry_ms: self.automatic_pause(now).unwrap_or(0) })
             }
-            Err(_) => Err(Refusal::ReplyWindowClosed),
+            Err(_) => Err(Rejection::ReplyWindowClosed),
         }
     }
 
@@ -120,12 +123,12 @@ impl Session {
         asked: &Template,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<(String, Template), Refusal> {
-        let channel = self.channel_settings(rules).ok_or(Refusal::NoChannel)?;
-        let template = channel.templates.get(&asked.key).ok_or(Refusal::NoTemplate)?;
+    ) -> Result<(String, Template), Rejection> {
+        let channel = self.channel_settings(rules).ok_or(Rejection::NoChannel)?;
+        let template = channel.templates.get(&asked.key).ok_or(Rejection::NoTemplate)?;
         if asked.values.len() > template.placeholders() {
             let wants = "must not outnumber the template's placeholders";
-            return Err(Refusal::Malformed { field: "values", wants });
+            return Err(Rejection::Malformed { field: "values", wants });
         }
         let context = self.template_context(rules, now);
         let value = |at: usize| {
@@ -139,10 +142,10 @@ impl Session {
         };
         let values: Option<Vec<String>> = (0..template.placeholders()).map(value).collect();
         let wants = "must fill every placeholder whose default is missing or empty";
-        let values = values.ok_or(Refusal::Malformed { field: "values", wants })?;
+        let values = values.ok_or(Rejection::Malformed { field: "values", wants })?;
         let text = template.fill(&values.iter().map(|value| literal(value)).collect::<Vec<_>>());
         if text.len() > limits::TEXT_BYTES {
-            return Err(Refusal::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
+            return Err(Rejection::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
         }
         let name = template.name.clone();
         let language = template.language.clone();
@@ -153,12 +156,13 @@ impl Session {
     pub(in crate::session::decide) fn quote(
         &self,
         reply_to: Option<Seq>,
-    ) -> Result<Option<Box<MessageMeta>>, Refusal> {
+    ) -> Result<Option<Box<MessageMeta>>, Rejection> {
         match reply_to {
             None => Ok(None),
-            Some(seq) if seq == Seq(0) || seq > self.seq => {
-                Err(Refusal::Malformed { field: "reply_to", wants: "must be the seq of an earlier message" })
-            }
+            Some(seq) if seq == Seq(0) || seq > self.seq => Err(Rejection::Malformed {
+                field: "reply_to",
+                wants: "must be the seq of an earlier message",
+            }),
             Some(_) => Ok(Some(Box::new(MessageMeta { reply_to, ..MessageMeta::default() }))),
         }
     }

@@ -10,7 +10,7 @@ use crate::session::event::{
     StepState,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Phase, Rejection, Session};
 
 /// The step of the default flow in which an agent has the conversation.
 const AGENT_STEP: &str = "agent";
@@ -22,16 +22,16 @@ impl Session {
         start: &StartOnChannel,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<Decision, Refusal> {
+    ) -> Result<Decision, Rejection> {
         if !matches!(request.by, Actor::Staff(_) | Actor::Integration(_)) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if self.phase != Phase::NotCreated {
-            return Err(Refusal::SessionOpen);
+            return Err(Rejection::SessionOpen);
         }
         let origin = start.init.channel.as_deref();
         if origin.is_none() && !(start.is_follow_up && start.init.reopened.is_some()) {
-            return Err(Refusal::NoChannel);
+            return Err(Rejection::NoChannel);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         let creator = if start.is_follow_up { &Actor::System } else { &request.by };
@@ -65,7 +65,7 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// The message gets the request's id, so that a retry is compared with it.
-    fn first_message(&mut self, request: &ActRequest, start: &StartOnChannel) -> Result<(), Refusal> {
+    fn first_message(&mut self, request: &ActRequest, start: &StartOnChannel) -> Result<(), Rejection> {
         let caller = self.state.caller(&request.by, self.rules)?;
         let content = (start.text.as_str(), start.rich.as_deref(), None);
         let decision = self.state.send(&caller, content, Audience::All, self.rules, self.now)?;
@@ -83,7 +83,7 @@ impl DecisionBuilder<'_> {
         &mut self,
         agent: &AgentId,
         reserved: Option<PullReservation>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if reserved.is_none() && self.works_in_inbox(agent) {
             self.assign_in_inbox(Actor::Staff(agent.clone()), Some(agent.clone()), InboxReason::Entered);
         } else {
@@ -96,15 +96,19 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn assign_reserved(&mut self, agent: &AgentId, reserved: Option<PullReservation>) -> Result<(), Refusal> {
+    fn assign_reserved(
+        &mut self,
+        agent: &AgentId,
+        reserved: Option<PullReservation>,
+    ) -> Result<(), Rejection> {
         let Some(reserved) = reserved else {
             let agent = agent.clone();
             let queue = self.queue_name();
             let weight = self.conversation_weight();
-            return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance: 0 })));
+            return Err(Rejection::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance: 0 })));
         };
         if self.now >= reserved.deadline {
-            return Err(Refusal::NoOffer);
+            return Err(Rejection::NoOffer);
         }
         let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via: Via::Pull };
         self.push(Actor::Staff(agent.clone()), Audience::Staff, assigned);

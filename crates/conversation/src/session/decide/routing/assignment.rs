@@ -10,12 +10,16 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, Target,
 };
-use crate::session::{Phase, Present, Receipt, Refusal};
+use crate::session::{Phase, Present, Receipt, Rejection};
 
 impl DecisionBuilder<'_> {
     /// The agent accepts the offer and joins in the same decision.
-    pub(crate) fn accept(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
-        let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
+    pub(crate) fn accept(
+        &mut self,
+        caller: &Caller<'_>,
+        reservation: ReservationId,
+    ) -> Result<(), Rejection> {
+        let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
         let is_assigned = self
             .state
             .line
@@ -52,8 +56,12 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(crate) fn decline(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
-        let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
+    pub(crate) fn decline(
+        &mut self,
+        caller: &Caller<'_>,
+        reservation: ReservationId,
+    ) -> Result<(), Rejection> {
+        let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
         if self.state.consult_of(reservation, agent).is_some() {
             return self.decline_consult(agent, reservation);
         }
@@ -63,10 +71,10 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn check_offer(&self, agent: &AgentId, reservation: ReservationId) -> Result<(), Refusal> {
-        let offer = self.state.line.offer.as_ref().ok_or(Refusal::NoOffer)?;
+    fn check_offer(&self, agent: &AgentId, reservation: ReservationId) -> Result<(), Rejection> {
+        let offer = self.state.line.offer.as_ref().ok_or(Rejection::NoOffer)?;
         let is_callers = offer.reservation == reservation && offer.agent == *agent;
-        if is_callers && self.now < offer.deadline { Ok(()) } else { Err(Refusal::NoOffer) }
+        if is_callers && self.now < offer.deadline { Ok(()) } else { Err(Rejection::NoOffer) }
     }
 
     pub(crate) fn remove_party(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
@@ -79,19 +87,19 @@ impl DecisionBuilder<'_> {
     pub(crate) fn assignment_for(
         &self,
         caller: &Caller<'_>,
-    ) -> Result<Option<(AgentId, ReservationId)>, Refusal> {
+    ) -> Result<Option<(AgentId, ReservationId)>, Rejection> {
         let work = self.state.line.work.as_ref();
         let is_callers = work.is_some_and(|work| Some(&work.agent) == caller.agent);
         let unassigned = work.is_none()
             && caller.rank == Rank::Agent
             && (caller.here.is_some_and(Present::serves) || self.may_wrap_up(caller));
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         if is_callers || caller.can_manage() || caller.is_inbox_member || unassigned {
             return Ok(work.map(|work| (work.agent.clone(), work.reservation)));
         }
-        Err(Refusal::NotAssigned)
+        Err(Rejection::NotAssigned)
     }
 
     fn may_wrap_up(&self, caller: &Caller<'_>) -> bool {
@@ -104,7 +112,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         disposition: Option<&str>,
         note: Option<&str>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.state.is_colleague(caller) {
             return self.conclude_consult(caller, disposition, note);
         }
@@ -141,7 +149,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         disposition: Option<&str>,
         note: Option<&str>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let disposition = disposition.map(|code| self.disposition_code(code)).transpose()?;
         note.map_or(Ok(()), |note| validate::text("note", note))?;
         let audience = caller.staff_audience();
@@ -162,7 +170,7 @@ impl DecisionBuilder<'_> {
         (party, (agent, reservation)): (PartyId, (AgentId, ReservationId)),
         result: Option<&str>,
         summary: Option<&str>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let result = result.unwrap_or("done");
         validate::name("disposition", result, limits::NAME_CHARS)?;
         summary.map_or(Ok(()), |summary| validate::text("note", summary))?;
@@ -180,7 +188,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
-    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Refusal> {
+    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Rejection> {
         let work = self.assignment_for(caller)?;
         if self.state.inbox().is_some() {
             return self.reassign(caller, target);
@@ -212,22 +220,25 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(in crate::session::decide) fn destination(&self, target: &Target) -> Result<(String, i32), Refusal> {
+    pub(in crate::session::decide) fn destination(
+        &self,
+        target: &Target,
+    ) -> Result<(String, i32), Rejection> {
         let center = self.rules.center;
         let queue = match target {
             Target::Queue(queue) => queue,
-            Target::Step { .. } => return Err(Refusal::NoTarget),
+            Target::Step { .. } => return Err(Rejection::NoTarget),
             Target::Agent(agent) => {
-                let agent = center.agents.get(agent).ok_or(Refusal::NoTarget)?;
+                let agent = center.agents.get(agent).ok_or(Rejection::NoTarget)?;
                 if !agent.roles.contains(&StaffRole::Agent) {
-                    return Err(Refusal::NoTarget);
+                    return Err(Rejection::NoTarget);
                 }
                 let current = self.state.line.place.as_ref().map(|place| &place.queue);
                 let same = current.filter(|queue| agent.queues.contains(queue));
-                same.or(agent.queues.first()).ok_or(Refusal::NoTarget)?
+                same.or(agent.queues.first()).ok_or(Rejection::NoTarget)?
             }
         };
-        let found = center.queues.get(queue).ok_or(Refusal::NoTarget)?;
+        let found = center.queues.get(queue).ok_or(Rejection::NoTarget)?;
         // Only an agent of the conversation's unit is ever offered it. Sign-in groups can add such agents later.
         let unit = self.state.unit();
         let can_be_served = found.unit == unit
@@ -236,7 +247,7 @@ impl DecisionBuilder<'_> {
                 .agents
                 .values()
                 .any(|agent| agent.queues.contains(queue) && agent.units.iter().any(|own| own == unit));
-        if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Refusal::NoTarget) }
+        if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Rejection::NoTarget) }
     }
 
     pub(crate) fn note(
@@ -244,7 +255,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         text: &str,
         mentions: &[AgentId],
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if !caller.agent.is_some_and(|agent| self.state.inbox.guests.contains(agent)) {
             self.may_annotate(caller)?;
         }
@@ -255,29 +266,29 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(crate) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Refusal> {
+    pub(crate) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Rejection> {
         self.may_annotate(caller)?;
         let code = self.disposition_code(code)?;
         self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });
         Ok(())
     }
 
-    fn may_annotate(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    fn may_annotate(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         self.state.may_edit(caller)
     }
 
     /// The service's spelling of a code. Any code is valid if the service defines none.
-    pub(in crate::session::decide) fn disposition_code(&self, code: &str) -> Result<String, Refusal> {
+    pub(in crate::session::decide) fn disposition_code(&self, code: &str) -> Result<String, Rejection> {
         validate::name("disposition", code, limits::NAME_CHARS)?;
         let codes = &self.rules.service.dispositions;
         let exactly = codes.iter().find(|known| *known == code);
         match exactly.or_else(|| codes.iter().find(|known| fold(known) == fold(code))) {
             Some(known) => Ok(known.clone()),
             None if codes.is_empty() => Ok(code.to_owned()),
-            None => Err(Refusal::NoDisposition),
+            None => Err(Rejection::NoDisposition),
         }
     }
 }

@@ -5,7 +5,7 @@ use holdfast_base::types::SessionId;
 
 use crate::session::event::{Actor, Completing};
 use crate::session::input::Act;
-use crate::session::{Phase, Refusal, Session};
+use crate::session::{Phase, Rejection, Session};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct CorrectionState {
@@ -58,14 +58,14 @@ impl Session {
     }
 
     /// Why a conversation that has closed rejects this act.
-    pub fn refusal_after_close(&self, act: &Act) -> Refusal {
+    pub fn rejection_after_close(&self, act: &Act) -> Rejection {
         let was_undoable = self.corrections.as_ref().is_some_and(|state| state.completion.is_some());
         if was_undoable && matches!(act, Act::Pull(_)) {
-            Refusal::AlreadyClosed
+            Rejection::AlreadyClosed
         } else if self.phase == Phase::Stopped {
-            Refusal::Stopped
+            Rejection::Stopped
         } else {
-            Refusal::Closed
+            Rejection::Closed
         }
     }
 }

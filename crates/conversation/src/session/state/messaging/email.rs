@@ -6,7 +6,7 @@ use holdfast_base::types::{PartyId, Seq, Time};
 use super::delivery::QueuedMessage;
 use crate::contact::ChannelAddress;
 use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR, Redirect};
-use crate::session::{Phase, Refusal, Session, email};
+use crate::session::{Phase, Rejection, Session, email};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
 pub const AUTOMATIC_EMAILS: (u32, u64) = (5, 24 * HOUR);
@@ -180,10 +180,10 @@ impl Session {
 
     /// Decides whether a download probe, or a reply or bounce for a web conversation, belongs here. `None` for
     /// any other event.
-    pub(super) fn admit_email_event(&self, event: &ChannelEvent) -> Option<Result<(), Refusal>> {
+    pub(super) fn admit_email_event(&self, event: &ChannelEvent) -> Option<Result<(), Rejection>> {
         if event.facts.contains_key(email::DOWNLOADS) {
-            let busy = Refusal::Redirect(Box::new(Redirect::Sending));
-            return Some(Err(if self.has_pending_attachments() { busy } else { Refusal::NoMessage }));
+            let busy = Rejection::Redirect(Box::new(Redirect::Sending));
+            return Some(Err(if self.has_pending_attachments() { busy } else { Rejection::NoMessage }));
         }
         let party = self.emailed_party().filter(|_| event.facts.contains_key(email::RESUMES))?;
         // The recipient at a mistyped address must not write or bounce after its correction.
@@ -191,7 +191,7 @@ impl Session {
             let sent = bounce.correlation?.seq;
             // A bounce can overtake the record of its email.
             if event.may_wait && sent > self.last_emailed() {
-                return Some(Err(Refusal::Redirect(Box::new(Redirect::Sending))));
+                return Some(Err(Rejection::Redirect(Box::new(Redirect::Sending))));
             }
             sent == self.last_emailed()
         } else {

@@ -5,7 +5,7 @@ use holdfast_base::codec::Row;
 use holdfast_base::types::{PartyId, Seq, SessionId, Time};
 
 use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect};
-use crate::session::{Phase, Refusal, Session};
+use crate::session::{Phase, Rejection, Session};
 
 /// The nickname of a customer who gave none.
 pub(crate) const DEFAULT_NICK: &str = "Customer";
@@ -83,7 +83,7 @@ impl Session {
         event: &ChannelEvent,
         answers_survey: bool,
         now: Time,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.phase == Phase::NotCreated && event.init.is_some() && event.kind.starts_conversation() {
             return Ok(());
         }
@@ -91,11 +91,11 @@ impl Session {
             return result;
         }
         if self.channel().is_none_or(|channel| channel.name != event.channel) {
-            return Err(Refusal::NoSession);
+            return Err(Rejection::NoSession);
         }
         match self.redirect(event, answers_survey, now) {
-            Some(redirect) => Err(Refusal::Redirect(Box::new(redirect))),
-            None if self.phase == Phase::Stopped && !event.kind.may_follow_stop() => Err(Refusal::Stopped),
+            Some(redirect) => Err(Rejection::Redirect(Box::new(redirect))),
+            None if self.phase == Phase::Stopped && !event.kind.may_follow_stop() => Err(Rejection::Stopped),
             None => Ok(()),
         }
     }

@@ -15,7 +15,7 @@ use crate::contact::signed;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
-use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase, Presence, Refusal};
+use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase, Presence, Rejection};
 
 const SHOP: &str = r#"
 [webhook.shop]
@@ -252,7 +252,7 @@ fn an_agent_can_look_something_up_before_approving() {
     let approve = ActionCommand::Approve { proposal: play.open() };
     assert_ne!(play.run("eve", "delete", ""), "");
     assert_eq!((play.run("eve", "order", "{}").as_str(), play.sent().as_deref()), ("", Some("{}")));
-    assert_eq!(play.command("eve", approve.clone()), Refusal::ActionOpen.to_string());
+    assert_eq!(play.command("eve", approve.clone()), Rejection::ActionOpen.to_string());
     assert_eq!(play.report(CallOutcome::Ok, "").stage(), Some(ActionStage::Approval));
     assert_eq!(play.command("eve", approve), "");
     assert!(play.sent().unwrap().contains("80"));
@@ -274,7 +274,7 @@ fn staff_cannot_close_before_an_approval_and_one_that_nobody_decides_needs_a_fol
     ] {
         play.output.clear();
         play.ask(play.by(who), act);
-        assert!(play.output.contains(&Refusal::ActionOpen.to_string()), "{who}: {}", play.output);
+        assert!(play.output.contains(&Rejection::ActionOpen.to_string()), "{who}: {}", play.output);
     }
     play.script("+1s customer closes\n+1s eve concludes\n+0s journals answer");
     assert_eq!((play.stage(), play.listed()), (Some(ActionStage::Approval), Some(FollowUpReason::Action)));

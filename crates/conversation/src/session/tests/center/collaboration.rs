@@ -11,7 +11,7 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::{Play, expect_retry_is_recognized};
-use crate::session::{OpenConsult, Phase, Refusal};
+use crate::session::{OpenConsult, Phase, Rejection};
 use crate::stored::{decode_session, encode_session};
 
 /// Script lines that the property test adds to its own. Some entries combine several steps into a sequence
@@ -48,7 +48,7 @@ impl Play {
         let first =
             Input::Request(ActRequest { by: by.clone(), id: id.clone(), after: None, act: act.clone() });
         let decided = self.session.decide(&mut self.presence.clone(), &first, &self.rules(), self.now);
-        if !matches!(decided, Err(Refusal::NeedsCapacity(_))) {
+        if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return self.input(&first);
         }
         let reservation = PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(10_000) };

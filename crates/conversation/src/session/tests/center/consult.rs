@@ -5,7 +5,7 @@ use holdfast_base::types::AgentId;
 use crate::session::event::{Park, ReservationCommand};
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start, check};
-use crate::session::{Effect, Refusal};
+use crate::session::{Effect, Rejection};
 
 pub(super) const CONSULTING: &str =
     "0:10 eve consults adam\n0:10 adam invited\n0:11 adam helps\n0:11 journals answer";
@@ -71,9 +71,9 @@ fn a_consultant_writes_only_to_staff() {
 fn an_invitee_reads_while_the_offer_is_open() {
     let mut play = Play::at(Start::Served);
     let reads = |play: &Play| play.session.reader(&play.by("adam"), false).map(drop);
-    assert_eq!(reads(play.script("0:10 eve consults adam")), Err(Refusal::NotInSession));
+    assert_eq!(reads(play.script("0:10 eve consults adam")), Err(Rejection::NotInSession));
     assert_eq!(reads(play.script("0:10 adam invited")), Ok(()));
-    assert_eq!(reads(play.script("0:11 adam refuses")), Err(Refusal::NotInSession));
+    assert_eq!(reads(play.script("0:11 adam refuses")), Err(Rejection::NotInSession));
 }
 
 #[test]

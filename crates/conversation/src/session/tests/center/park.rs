@@ -12,7 +12,7 @@ use crate::session::event::{EventKind, Notice, OnDue, Park, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
-use crate::session::{Effect, Phase, Refusal};
+use crate::session::{Effect, Phase, Rejection};
 use crate::stored::{decode_session, encode_session};
 
 const HOUR: u64 = 3_600_000;
@@ -213,7 +213,7 @@ fn parking_fails_if_the_customer_has_written_since() {
         play.input(&Input::Request(ActRequest { by, id, after: Some(after), act }));
         assert_eq!(play.session.is_parked(), is_parked);
     }
-    assert!(play.output.contains(&Refusal::UnreadMessages.to_string()), "{}", play.output);
+    assert!(play.output.contains(&Rejection::UnreadMessages.to_string()), "{}", play.output);
 }
 
 #[test]
@@ -241,7 +241,7 @@ fn invalid_requests_change_nothing() {
     let mut play = served();
     play.service.asynchronous.enabled = false;
     park(&mut play, "eve", Park::default());
-    assert!(play.output.contains(&Refusal::NotAsync.to_string()), "{}", play.output);
+    assert!(play.output.contains(&Rejection::NotAsync.to_string()), "{}", play.output);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::session::event::{Actor, Identified};
 use crate::session::input::Act;
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX};
 use crate::session::tests::{Play, Start};
-use crate::session::{Phase, Refusal};
+use crate::session::{Phase, Rejection};
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);
@@ -25,10 +25,10 @@ fn retract(play: &mut Play, who: &str, seq: Seq) {
 }
 
 #[track_caller]
-fn expect_rejection(play: &mut Play, who: &str, seq: Seq, refusal: &Refusal) {
+fn expect_rejection(play: &mut Play, who: &str, seq: Seq, rejection: &Rejection) {
     play.output.clear();
     retract(play, who, seq);
-    assert!(play.output.contains(&refusal.to_string()), "{}", play.output);
+    assert!(play.output.contains(&rejection.to_string()), "{}", play.output);
 }
 
 #[test]
@@ -56,13 +56,13 @@ fn only_the_author_retracts_and_only_in_time() {
     let theirs = say(&mut play, "0:03 customer says two");
     play.script("0:04 sam joins all");
     for (who, seq) in [("eve", theirs), ("customer", theirs), ("sam", own), ("crm", own), ("eve", Seq(999))] {
-        expect_rejection(&mut play, who, seq, &Refusal::NotAllowed);
+        expect_rejection(&mut play, who, seq, &Rejection::NotAllowed);
     }
     play.script("1:04 eve says three");
-    expect_rejection(&mut play, "eve", own, &Refusal::RetractExpired);
+    expect_rejection(&mut play, "eve", own, &Rejection::RetractExpired);
     play.service.retract_within = 0;
     let last = say(&mut play, "1:05 eve says four");
-    expect_rejection(&mut play, "eve", last, &Refusal::NotAllowed);
+    expect_rejection(&mut play, "eve", last, &Rejection::NotAllowed);
 }
 
 #[test]
@@ -73,13 +73,13 @@ fn retractions_are_bounded() {
     for _ in 0..RETRACTABLE_MAX {
         say(&mut play, "0:03 eve says more");
     }
-    expect_rejection(&mut play, "eve", first, &Refusal::RetractExpired);
+    expect_rejection(&mut play, "eve", first, &Rejection::RetractExpired);
     for _ in 0..RETRACTIONS_MAX {
         let seq = say(&mut play, "0:03 eve says oops");
         retract(&mut play, "eve", seq);
     }
     let last = say(&mut play, "0:03 eve says last");
-    expect_rejection(&mut play, "eve", last, &Refusal::RetractExpired);
+    expect_rejection(&mut play, "eve", last, &Rejection::RetractExpired);
     assert!(!play.view("customer").contains("oops"));
 }
 

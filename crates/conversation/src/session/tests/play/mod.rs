@@ -245,7 +245,7 @@ impl Play {
         self.presence = presence;
         let decision = match decided {
             Ok(decision) => decision,
-            Err(refusal) => return self.log(&format!("refused: {refusal}")),
+            Err(rejection) => return self.log(&format!("refused: {rejection}")),
         };
         for draft in decision.drafts {
             let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));

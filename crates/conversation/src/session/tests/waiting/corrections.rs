@@ -10,11 +10,11 @@ use super::steps::Step::{
 use super::world::World;
 use crate::session::event::{Correction, Event, EventKind, HOUR, LinkKind, Linked, Merge};
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::{Phase, Refusal, SPAM};
+use crate::session::{Phase, Rejection, SPAM};
 
 const AS_SPAM: usize = 1;
 
-fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Refusal> {
+fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Rejection> {
     let play = &world.play;
     let act = Act::Correct(correction);
     let request = ActRequest { by: play.by("eve"), id: MessageId("a".into()), after: Some(after), act };
@@ -88,10 +88,10 @@ fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed(
         Correction::Merge(Merge { into: SessionId([9; 16]), waiting_since, is_dry_run: false })
     };
     assert_eq!(decide(&world, read, merge(Some(since))), Ok(()));
-    assert_eq!(decide(&world, read, merge(None)), Err(Refusal::UnreadMessages));
-    assert_eq!(decide(&world, read, merge(Some(since.plus(1)))), Err(Refusal::UnreadMessages));
+    assert_eq!(decide(&world, read, merge(None)), Err(Rejection::UnreadMessages));
+    assert_eq!(decide(&world, read, merge(Some(since.plus(1)))), Err(Rejection::UnreadMessages));
     world.perform(MergeIn, 0);
-    assert_eq!(decide(&world, read, merge(Some(since))), Err(Refusal::UnreadMessages));
+    assert_eq!(decide(&world, read, merge(Some(since))), Err(Rejection::UnreadMessages));
 }
 
 #[test]
@@ -112,5 +112,5 @@ fn a_conversation_takes_sixteen_merges() {
     let mut world = played(INBOX, &[]);
     (0..16).for_each(|number| world.play.ask(world.play.by("eve"), Act::Correct(link(number))));
     assert_eq!(decide(&world, Seq(0), link(3)), Ok(()), "a retry");
-    assert_eq!(decide(&world, Seq(0), link(16)), Err(Refusal::TooLarge { field: "merges", limit: 16 }));
+    assert_eq!(decide(&world, Seq(0), link(16)), Err(Rejection::TooLarge { field: "merges", limit: 16 }));
 }

@@ -163,7 +163,7 @@ impl Channels {
 
     async fn summary_unless_erased(&self, session: SessionId) -> Result<Option<Summary>, RequestError> {
         match self.router.summary(system(), session).await {
-            Err(RequestError::Refused(_)) => Ok(None),
+            Err(RequestError::Rejected(_)) => Ok(None),
             summary => summary.map(Some),
         }
     }

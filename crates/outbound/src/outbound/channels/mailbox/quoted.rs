@@ -43,7 +43,7 @@ impl Channels {
         };
         let (page, brand, history) = match read.await {
             Ok(read) => read,
-            Err(RequestError::Refused(_)) => return Some(email),
+            Err(RequestError::Rejected(_)) => return Some(email),
             Err(_) => {
                 body.unfold();
                 return Some(email);

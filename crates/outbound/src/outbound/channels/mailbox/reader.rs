@@ -9,7 +9,7 @@ use holdfast_channels::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::event::{Actor, CHANNEL_FILES, Redirect};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Refusal, email};
+use holdfast_conversation::session::{Rejection, email};
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
@@ -461,8 +461,8 @@ async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> boo
     let act = Act::ReceiveChannelEvent(Box::new(email::download_probe(name)));
     let request = ActRequest { by: Actor::System, id: MessageId("downloads".into()), after: None, act };
     match channels.router.ask(system(), session, request).await {
-        Err(RequestError::Refused(Refusal::Redirect(redirect))) => *redirect != Redirect::Sending,
-        Err(RequestError::Refused(Refusal::NoMessage | Refusal::NoSession)) => true,
+        Err(RequestError::Rejected(Rejection::Redirect(redirect))) => *redirect != Redirect::Sending,
+        Err(RequestError::Rejected(Rejection::NoMessage | Rejection::NoSession)) => true,
         Ok(_) | Err(_) => false,
     }
 }

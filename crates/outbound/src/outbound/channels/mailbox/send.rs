@@ -157,7 +157,7 @@ impl Channels {
                 references: format!("{}@holdfast.invalid", conversation.id()),
                 ..parent_from(&BTreeMap::new(), conversation.data())
             },
-            Ok(None) | Err(RequestError::Refused(_)) => parent_from(&BTreeMap::new(), conversation.data()),
+            Ok(None) | Err(RequestError::Rejected(_)) => parent_from(&BTreeMap::new(), conversation.data()),
             Err(_) => return Err(unavailable()),
         };
         let bcc = recipients(bcc, to);

@@ -8,7 +8,7 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::event::EventKind;
-use holdfast_conversation::session::{Refusal, email as keys};
+use holdfast_conversation::session::{Rejection, email as keys};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::InboundEvent;
 use holdfast_shard_api::history::threads::successor;
@@ -33,7 +33,7 @@ impl Channels {
     ) -> Result<Option<Userdata>, RequestError> {
         for session in self.thread_of(channel, event).await?.into_iter().take(CONVERSATIONS_MAX) {
             match self.userdata_in(session, event).await {
-                Ok(None) | Err(RequestError::Refused(_)) => {}
+                Ok(None) | Err(RequestError::Rejected(_)) => {}
                 result => return result,
             }
         }
@@ -56,7 +56,7 @@ impl Channels {
         }
         for session in sessions {
             match self.router.summary(system(), session).await {
-                Err(RequestError::Refused(Refusal::Erased | Refusal::NoSession)) => {}
+                Err(RequestError::Rejected(Rejection::Erased | Rejection::NoSession)) => {}
                 Ok(_) | Err(RequestError::Quarantined) => return Ok(true),
                 Err(error) => return Err(error),
             }

@@ -90,10 +90,10 @@ async fn reply(
     let request = ActRequest { by: Actor::System, id, after: None, act };
     let seq = match channels.router().ask(who.clone(), session, request).await {
         Ok(receipt) => receipt.seq,
-        Err(RequestError::Refused(refusal)) => {
+        Err(RequestError::Rejected(rejection)) => {
             let fix = "Check that the channel's service is open, and that its flow does not close the conversation.";
             progress.failure =
-                Some((format!("The conversation rejected it: {refusal}."), Some(fix.to_owned())));
+                Some((format!("The conversation rejected it: {rejection}."), Some(fix.to_owned())));
             return Ok(());
         }
         Err(error) => return Err(error),

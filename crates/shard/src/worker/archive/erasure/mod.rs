@@ -8,7 +8,7 @@ mod writes;
 use self::steps::{Erasure, Prepared};
 pub(in crate::worker) use self::writes::BackgroundWrites;
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_conversation::session::{Refusal, Session};
+use holdfast_conversation::session::{Rejection, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::ErasureOrder;
 use holdfast_store::runtime::oneshot;
@@ -65,7 +65,7 @@ impl Worker {
         let key = Key::of(id);
         if let JournalId::Agent(..) = id {
             let is_current = journals.get_open(&key).is_some_and(|journal| journal.id == *id);
-            return if is_current { Err(Refusal::SessionOpen.into()) } else { Ok(false) };
+            return if is_current { Err(Rejection::SessionOpen.into()) } else { Ok(false) };
         }
         let waiting = match journals.get(&key) {
             None => None,
@@ -84,7 +84,7 @@ impl Worker {
         let is_quarantined = journal.gauge.is_quarantined();
         let is_leaving = journal.stage != Stage::Active || !is_quarantined && journal.window.last() == Seq(0);
         if !is_leaving && !is_quarantined {
-            return Err(Refusal::SessionOpen.into());
+            return Err(Rejection::SessionOpen.into());
         }
         if is_leaving || !journal.flights.is_empty() || !journal.is_settled() || journal.searching {
             return Err(BUSY);

@@ -5,7 +5,7 @@ use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, Redirect, Reopened, SendHistory,
 };
 use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_shard_api::api::messages::ToSession;
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::erasure::Stub;
@@ -36,7 +36,7 @@ impl Worker {
 }
 
 /// Only a caller who could have read the conversation learns that it was erased.
-fn rejection(head: &Head, who: &Principal, input: &ToSession) -> Refusal {
+fn rejection(head: &Head, who: &Principal, input: &ToSession) -> Rejection {
     if let ToSession::Act(_, request, _) = input
         && let (Act::ReceiveChannelEvent(event), Actor::System) = (&request.act, &who.by)
     {
@@ -47,16 +47,16 @@ fn rejection(head: &Head, who: &Principal, input: &ToSession) -> Refusal {
         Actor::Party(_) => head.channel.is_none(),
         Actor::Staff(_) | Actor::Integration(_) => head.unit.is_empty() || who.units.contains(&head.unit),
     };
-    if is_authorized { Refusal::Erased } else { Refusal::NoSession }
+    if is_authorized { Rejection::Erased } else { Rejection::NoSession }
 }
 
 /// The conversation knows no message ids any more. A message that was sent before its end may be a redelivery,
 /// which would restore erased text, and is dropped. Any other one belongs to the next conversation.
-fn channel_rejection(head: &Head, event: &ChannelEvent) -> Refusal {
+fn channel_rejection(head: &Head, event: &ChannelEvent) -> Rejection {
     let is_message = event.kind.starts_conversation();
     let is_lookup = matches!(event.kind, ChannelEventKind::LookUp);
     if (is_message || is_lookup) && event.sent_at.is_some_and(|sent_at| sent_at <= head.last_at) {
-        return Refusal::Erased;
+        return Rejection::Erased;
     }
     let redirect = if is_message || matches!(event.kind, ChannelEventKind::Probe) {
         let reopened = Reopened::new(head.thread.unwrap_or(head.id), head.id);
@@ -64,5 +64,5 @@ fn channel_rejection(head: &Head, event: &ChannelEvent) -> Refusal {
     } else {
         Redirect::NotFound { previous: None, is_last: false }
     };
-    Refusal::Redirect(Box::new(redirect))
+    Rejection::Redirect(Box::new(redirect))
 }

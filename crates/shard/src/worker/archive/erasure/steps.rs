@@ -2,7 +2,7 @@
 //! no later step needs.
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::{Head, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::api::background::erasure::ErasureRequest;
@@ -48,7 +48,7 @@ impl Erasure {
         let id = &self.request.journal;
         self.writes.finished(id).await;
         let inventory = self.inventory(is_quarantined).await.map_err(|error| unavailable(&error))?;
-        let inventory = inventory.ok_or(Refusal::SessionOpen)?;
+        let inventory = inventory.ok_or(Rejection::SessionOpen)?;
         let marker = inventory.marker.or(inventory.recorded).or(self.request.marker).unwrap_or_default();
         self.keep_message_ids(&inventory).await;
         self.keep_fingerprints(&inventory).await?;

@@ -8,8 +8,8 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 
 use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
 };
 
 /// What happens to a write.
@@ -151,8 +151,8 @@ impl<R: Rows + ?Sized> Faulty<R> {
 }
 
 impl<R: Rows + ?Sized> Rows for Faulty<R> {
-    fn admits(&self) -> Option<Refused> {
-        if self.state.lock().is_full { Some(Refused::Full) } else { self.inner.admits() }
+    fn admits(&self) -> Option<WriteRejection> {
+        if self.state.lock().is_full { Some(WriteRejection::Full) } else { self.inner.admits() }
     }
 
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {

@@ -11,8 +11,8 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 
 use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Row, Rows, Slice, Swap, Table,
-    WriteError, tie_break,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Row, Rows, Slice, Swap, Table,
+    WriteError, WriteRejection, tie_break,
 };
 
 /// Rows by clustering key, each with its timestamp. A deleted row has no value.
@@ -83,7 +83,7 @@ impl Memory {
 }
 
 impl Rows for Memory {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         None
     }
 

@@ -8,7 +8,7 @@ use tokio::sync::oneshot;
 
 use super::apply::{Budget, View};
 use super::queue::Weight;
-use crate::store::rows::{Batch, Mutation, Refused, Swap, Table, WriteError};
+use crate::store::rows::{Batch, Mutation, Swap, Table, WriteError, WriteRejection};
 
 /// The reply channel of a batch.
 pub(super) type Written = oneshot::Sender<Result<(), WriteError>>;
@@ -37,8 +37,8 @@ impl Job {
         }
     }
 
-    pub(super) fn refuse(self, why: Refused) {
-        self.fail(WriteError::Refused(why));
+    pub(super) fn reject(self, why: WriteRejection) {
+        self.fail(WriteError::Rejected(why));
     }
 }
 

@@ -29,8 +29,8 @@ use self::queue::{Queue, Weight};
 use self::reader::Read;
 use self::rewrite::DraftSlot;
 use super::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError, fences,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection, fences,
 };
 
 mod apply;
@@ -289,9 +289,9 @@ impl Shared {
         *closing
     }
 
-    fn enqueue(&self, job: Job, weight: Weight) -> Result<(), Refused> {
+    fn enqueue(&self, job: Job, weight: Weight) -> Result<(), WriteRejection> {
         self.writes.push(job, weight).inspect_err(|why| {
-            if *why == Refused::Busy {
+            if *why == WriteRejection::Busy {
                 self.stats.refused_busy.fetch_add(1, Ordering::Relaxed);
             }
         })
@@ -379,10 +379,10 @@ fn guard_against_panic(shared: &Shared, run: impl FnOnce()) {
 }
 
 impl Rows for Embedded {
-    fn admits(&self) -> Option<Refused> {
+    fn admits(&self) -> Option<WriteRejection> {
         let is_full = self.shared.stats.refuses_input();
         self.shared.stats.refused_full.fetch_add(u64::from(is_full), Ordering::Relaxed);
-        is_full.then_some(Refused::Full)
+        is_full.then_some(WriteRejection::Full)
     }
 
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
@@ -397,7 +397,7 @@ impl Rows for Embedded {
         assert!(weight.bytes <= limits::STORE_QUEUE_BYTES, "a batch must fit in the write queue");
         let queued = self.shared.enqueue(Job::Write { batch, reply }, weight);
         Box::pin(async move {
-            queued.map_err(WriteError::Refused)?;
+            queued.map_err(WriteError::Rejected)?;
             answer.await.unwrap_or_else(|_| Err(lost()))
         })
     }
@@ -440,7 +440,7 @@ impl Rows for Embedded {
         let job = Job::CompareAndSet { at: (table, key.0, key.1), values: (expected, value), reply };
         let queued = self.shared.enqueue(job, weight);
         Box::pin(async move {
-            queued.map_err(WriteError::Refused)?;
+            queued.map_err(WriteError::Rejected)?;
             answer.await.unwrap_or_else(|_| Err(lost()))
         })
     }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use parking_lot::{Condvar, Mutex};
 
-use crate::store::rows::Refused;
+use crate::store::rows::WriteRejection;
 
 /// A size in operations and bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -62,14 +62,14 @@ impl<T> Queue<T> {
     }
 
     /// Adds an entry. An empty queue accepts even one that exceeds the bound.
-    pub(super) fn push(&self, entry: T, weight: Weight) -> Result<(), Refused> {
+    pub(super) fn push(&self, entry: T, weight: Weight) -> Result<(), WriteRejection> {
         let mut state = self.state.lock();
         if state.closed {
-            return Err(Refused::Closing);
+            return Err(WriteRejection::Closing);
         }
         let after = state.weight.plus(weight);
         if !state.entries.is_empty() && !after.within(self.bound) {
-            return Err(Refused::Busy);
+            return Err(WriteRejection::Busy);
         }
         state.entries.push_back((entry, weight));
         state.weight = after;

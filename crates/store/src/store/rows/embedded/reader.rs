@@ -39,7 +39,7 @@ pub(super) fn step(shared: &Shared, max_wait: Option<Duration>) -> bool {
 fn answer(shared: &Shared, reads: Vec<Read>) {
     let guard = shared.database.read();
     let Some(database) = guard.as_ref() else {
-        return refuse(reads, &ReadError("the store is being reopened".into()));
+        return reject(reads, &ReadError("the store is being reopened".into()));
     };
     // One snapshot serves the whole batch: it is taken after the reads arrived, so it has every write that
     // they must see. The in-memory layers stay locked meanwhile. Otherwise, changes that are being flushed
@@ -57,7 +57,7 @@ fn answer(shared: &Shared, reads: Vec<Read>) {
         Ok(view) => view,
         Err(e) => {
             shared.request_reopen();
-            return refuse(reads, &ReadError(e.to_string()));
+            return reject(reads, &ReadError(e.to_string()));
         }
     };
     for ((read, keys), over) in reads.into_iter().zip(ranges).zip(over) {
@@ -73,7 +73,7 @@ fn answer(shared: &Shared, reads: Vec<Read>) {
     }
 }
 
-fn refuse(reads: Vec<Read>, why: &ReadError) {
+fn reject(reads: Vec<Read>, why: &ReadError) {
     for read in reads {
         let _ = read.reply.send(Err(why.clone()));
     }

@@ -15,7 +15,7 @@ use super::group::{Group, Job, Progress};
 use super::memory::{Changes, Frozen};
 use super::queue::{Taken, Weight};
 use super::{Shared, now, pace};
-use crate::store::rows::{FenceKey, Mutation, Refused, Table, fences};
+use crate::store::rows::{FenceKey, Mutation, Table, WriteRejection, fences};
 
 const MOST: Weight = Weight { ops: limits::STORE_COMMIT_OPS, bytes: limits::STORE_COMMIT_BYTES };
 
@@ -58,7 +58,7 @@ impl Writer {
         self.shared.writes.close();
         self.group.fail("the store has shut down");
         for job in self.shared.writes.extract(|_| true) {
-            job.refuse(Refused::Closing);
+            job.reject(WriteRejection::Closing);
         }
     }
 

@@ -22,7 +22,7 @@ use holdfast_outbound::files::{FileCopy, is_file_row};
 use holdfast_store::runtime::Real;
 use holdfast_store::store::codec::cluster::{Cluster, KEY};
 use holdfast_store::store::rows::embedded::ScannedRow;
-use holdfast_store::store::rows::{Batch, Mutation, Refused, Rows, Swap, Table};
+use holdfast_store::store::rows::{Batch, Mutation, Rows, Swap, Table, WriteRejection};
 use holdfast_store::store::status::StoreStatus;
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use xxhash_rust::xxh3::{xxh3_128, xxh3_128_with_seed};
@@ -240,7 +240,7 @@ impl Side<'_> {
         });
         let runtime = &Real::start();
         let write = |batch: Batch| async move {
-            ensure!(target.admits() != Some(Refused::Full), "the target's disk is full");
+            ensure!(target.admits() != Some(WriteRejection::Full), "the target's disk is full");
             let mut attempts = 1..ATTEMPTS;
             while let Err(error) = target.write(batch.clone()).await {
                 attempts.next().ok_or(error).context("cannot write to the target; run the command again")?;

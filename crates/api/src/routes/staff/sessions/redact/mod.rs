@@ -12,7 +12,7 @@ use axum::extract::RawPathParams;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::Conversation;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::redaction::{
@@ -122,7 +122,7 @@ async fn find_event(
 ) -> Result<Arc<Event>, Problem> {
     let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
     let page = match shared.sessions().page(who.clone(), session, before, 1).await {
-        Err(RequestError::Refused(Refusal::Stale { .. } | Refusal::Rewound)) => {
+        Err(RequestError::Rejected(Rejection::Stale { .. } | Rejection::Rewound)) => {
             return Err(Code::NoMessage.into());
         }
         page => page?,
@@ -297,7 +297,7 @@ impl Redactor<'_> {
                 .ask(self.permit.who().clone(), self.permit.session(), request.clone())
                 .await
             {
-                Err(RequestError::Refused(Refusal::Stopped)) => {
+                Err(RequestError::Rejected(Rejection::Stopped)) => {
                     self.shared.runtime.sleep(Duration::from_millis(pause)).await;
                 }
                 result => return Ok(result?),

@@ -7,7 +7,7 @@ use crate::session::event::{
     Actor, AfterLeave, ConsultEnd, ConsultEnded, EventKind, LeaveReason, OfferEnd, ReservationCommand,
 };
 use crate::session::input::ReservationReply;
-use crate::session::{Colleague, OpenConsult, Phase, Present, Refusal, Session};
+use crate::session::{Colleague, OpenConsult, Phase, Present, Rejection, Session};
 
 /// A transition that the session's current state requires for one consult.
 pub(in crate::session::decide) enum ConsultMove {
@@ -100,16 +100,16 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         seq: Seq,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
-            return Err(Refusal::NotAllowed);
+            return Err(Rejection::NotAllowed);
         }
         let colleague = self.state.find_consult(seq).and_then(OpenConsult::active);
         let is_own = colleague.is_some_and(|colleague| Some(&colleague.agent) == caller.agent);
         if !is_own {
             self.assignment_for(caller)?;
         }
-        self.state.find_consult(seq).ok_or(Refusal::NoConsult)?;
+        self.state.find_consult(seq).ok_or(Rejection::NoConsult)?;
         self.end_consult(
             &caller.by_name(),
             seq,
@@ -124,7 +124,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         disposition: Option<&str>,
         note: Option<&str>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         disposition.map_or(Ok(()), |code| self.disposition(caller, code))?;
         note.map_or(Ok(()), |note| self.note(caller, note, &[]))?;
         self.leave(caller, AfterLeave::Keep)

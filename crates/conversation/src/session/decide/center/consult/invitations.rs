@@ -9,7 +9,7 @@ use crate::session::event::{
     ConsultTarget, Demand, EventKind, OfferEnd,
 };
 use crate::session::input::ReservationReply;
-use crate::session::{OpenConsult, Phase, Receipt, Refusal};
+use crate::session::{OpenConsult, Phase, Receipt, Rejection};
 
 /// Consults and conferences in one conversation, including those that are only requested.
 const CONSULTS_MAX: usize = 4;
@@ -23,16 +23,16 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         consult: &Consult,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
         if !self.state.has_host() || self.state.inbox().is_some() {
-            return Err(Refusal::NotAssigned);
+            return Err(Rejection::NotAssigned);
         }
         let note = consult.note.as_ref().filter(|note| !note.trim().is_empty());
         note.map_or(Ok(()), |note| validate::text("note", note))?;
         let replaces = self.check_invitee(caller, consult)?;
         if self.state.consults().len() >= CONSULTS_MAX && !replaces {
-            return Err(Refusal::TooLarge { field: "consults", limit: CONSULTS_MAX as u64 });
+            return Err(Rejection::TooLarge { field: "consults", limit: CONSULTS_MAX as u64 });
         }
         let weight = match consult.mode {
             ConsultMode::Consult => self.rules.service.consult_weight,
@@ -42,7 +42,7 @@ impl DecisionBuilder<'_> {
         let (priority, wait) = match &consult.target {
             ConsultTarget::Agent(agent) if !consult.checked => {
                 let demand = Demand { agent: agent.clone(), queue: self.queue_name(), weight, allowance: 0 };
-                return Err(Refusal::NeedsCapacity(Box::new(demand)));
+                return Err(Rejection::NeedsCapacity(Box::new(demand)));
             }
             ConsultTarget::Agent(_) => {
                 (0, queues.get(&self.queue_name()).unwrap_or(self.rules.queue).offer_timeout)
@@ -62,24 +62,24 @@ impl DecisionBuilder<'_> {
     }
 
     /// Checks the target, and returns whether the invitation would replace the invitee's consult.
-    fn check_invitee(&self, caller: &Caller<'_>, consult: &Consult) -> Result<bool, Refusal> {
+    fn check_invitee(&self, caller: &Caller<'_>, consult: &Consult) -> Result<bool, Rejection> {
         let center = self.rules.center;
         let unit = self.state.unit();
         let open = self.state.consults();
         let agent = match &consult.target {
             ConsultTarget::Queue(queue) => {
-                center.queues.get(queue).filter(|queue| queue.unit == unit).ok_or(Refusal::NoTarget)?;
+                center.queues.get(queue).filter(|queue| queue.unit == unit).ok_or(Rejection::NoTarget)?;
                 let is_pending =
                     |known: &OpenConsult| known.target == consult.target && known.active().is_none();
-                return if open.iter().any(is_pending) { Err(Refusal::AlreadyInvited) } else { Ok(false) };
+                return if open.iter().any(is_pending) { Err(Rejection::AlreadyInvited) } else { Ok(false) };
             }
             ConsultTarget::Agent(agent) => agent,
         };
-        let known = center.agents.get(agent).ok_or(Refusal::NoTarget)?;
+        let known = center.agents.get(agent).ok_or(Rejection::NoTarget)?;
         let is_staff =
             known.roles.iter().any(|role| matches!(role, StaffRole::Agent | StaffRole::Supervisor));
         if !is_staff || known.is_bot || !known.units.iter().any(|own| own == unit) {
-            return Err(Refusal::NoTarget);
+            return Err(Rejection::NoTarget);
         }
         let replaced = self
             .state
@@ -89,7 +89,7 @@ impl DecisionBuilder<'_> {
         let serves =
             self.state.present.iter().any(|here| here.serves() && here.party.agent.as_ref() == Some(agent));
         if serves || caller.agent == Some(agent) || open.iter().any(is_invited) {
-            return Err(Refusal::AlreadyInvited);
+            return Err(Rejection::AlreadyInvited);
         }
         Ok(replaced.is_some())
     }
@@ -129,8 +129,8 @@ impl DecisionBuilder<'_> {
         &mut self,
         agent: &AgentId,
         reservation: ReservationId,
-    ) -> Result<(), Refusal> {
-        let consult = self.state.consult_of(reservation, agent).ok_or(Refusal::NoOffer)?;
+    ) -> Result<(), Rejection> {
+        let consult = self.state.consult_of(reservation, agent).ok_or(Rejection::NoOffer)?;
         if consult.active().is_some() {
             self.receipt =
                 self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
@@ -157,19 +157,19 @@ impl DecisionBuilder<'_> {
         &mut self,
         agent: &AgentId,
         reservation: ReservationId,
-    ) -> Result<(), Refusal> {
-        let seq = self.open_offer(self.state.consult_of(reservation, agent).ok_or(Refusal::NoOffer)?)?;
+    ) -> Result<(), Rejection> {
+        let seq = self.open_offer(self.state.consult_of(reservation, agent).ok_or(Rejection::NoOffer)?)?;
         self.end_consult_offer(&Actor::Staff(agent.clone()), seq, OfferEnd::Declined);
         Ok(())
     }
 
     /// The consult's number, if its offer can still be answered.
-    fn open_offer(&self, consult: &OpenConsult) -> Result<Seq, Refusal> {
+    fn open_offer(&self, consult: &OpenConsult) -> Result<Seq, Rejection> {
         let deadline = consult.colleague.as_ref().and_then(|colleague| colleague.deadline);
         if deadline.is_some_and(|deadline| self.now < deadline) {
             Ok(consult.seq)
         } else {
-            Err(Refusal::NoOffer)
+            Err(Rejection::NoOffer)
         }
     }
 

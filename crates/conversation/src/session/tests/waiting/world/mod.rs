@@ -16,7 +16,7 @@ use crate::session::email::MACHINE;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::tests::play::{Play, session_init};
-use crate::session::{Effect, OutboundId, Phase, Refusal};
+use crate::session::{Effect, OutboundId, Phase, Rejection};
 
 const QUESTION: &str = "Where is my parcel?";
 const ANSWER: &str = "Your parcel arrives today at 5.";
@@ -203,7 +203,7 @@ impl World {
                 Input::Request(ActRequest { by: Actor::System, id: MessageId("p".into()), after: None, act });
             let Play { session, presence, now, .. } = &self.play;
             match session.decide(&mut presence.clone(), &probe, &self.play.rules(), *now) {
-                Err(Refusal::Redirect(redirect)) => match *redirect {
+                Err(Rejection::Redirect(redirect)) => match *redirect {
                     Redirect::Continue { reopened, .. } => reopened,
                     other => panic!("{other:?}"),
                 },

@@ -3,7 +3,7 @@
 use super::*;
 use crate::store::rows::contract::{put, row};
 use crate::store::rows::embedded::OpenError;
-use crate::store::rows::{Batch, FenceKey, FenceState, Mutation, Refused, Rows, Table, WriteError};
+use crate::store::rows::{Batch, FenceKey, FenceState, Mutation, Rows, Table, WriteError, WriteRejection};
 
 #[tokio::test]
 async fn stored_rows_survive_a_close() {
@@ -30,7 +30,7 @@ async fn a_close_drains_the_queue_and_rejects_later_writes() {
     for answer in waiting {
         assert_eq!(answer.await, Ok(()));
     }
-    assert_eq!(store.write(batch(1)).await, Err(WriteError::Refused(Refused::Closing)));
+    assert_eq!(store.write(batch(1)).await, Err(WriteError::Rejected(WriteRejection::Closing)));
     drop(store);
     assert_eq!(ground(&home.open()).rows_of(Table::Journal, &partition).await.len(), 1_000);
 }
@@ -66,7 +66,7 @@ async fn below_the_reserve_input_is_rejected_but_writes_succeed() {
     let store = open(Options { reserve_bytes: u64::MAX, ..home.options() }).unwrap();
     let batch = Batch { mutations: vec![put(Table::Journal, &b"p".to_vec().into(), b"k", b"v")] };
     assert_eq!(store.write(batch).await, Ok(()));
-    assert_eq!(store.admits(), Some(Refused::Full), "the write refreshed the free space");
+    assert_eq!(store.admits(), Some(WriteRejection::Full), "the write refreshed the free space");
     let deletes = vec![Mutation::DeletePartition { table: Table::Journal, partition: b"p".to_vec().into() }];
     assert_eq!(store.write(Batch { mutations: deletes }).await, Ok(()));
 }

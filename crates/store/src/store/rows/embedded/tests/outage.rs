@@ -6,7 +6,7 @@ use super::disk::Disk;
 use super::powercut::options;
 use super::*;
 use crate::store::rows::contract::put;
-use crate::store::rows::{Batch, Refused, Rows, Table, WriteError};
+use crate::store::rows::{Batch, Rows, Table, WriteError, WriteRejection};
 
 fn batch(i: u16) -> Batch {
     let value = vec![7; 4_000];
@@ -22,7 +22,7 @@ async fn a_write_that_finds_no_space_is_stored_when_space_returns() {
     while store.stats().outages.load(Ordering::Relaxed) == 0 {
         tokio::task::yield_now().await;
     }
-    assert_eq!(store.admits(), Some(Refused::Full));
+    assert_eq!(store.admits(), Some(WriteRejection::Full));
     disk.set_room(None);
     for write in writes {
         assert_eq!(write.await, Ok(()));

@@ -8,7 +8,7 @@ use holdfast_base::codec::interned::get_field_name;
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Row)]
 #[peer(tag = 1)]
-pub enum AgentRefusal {
+pub enum AgentRejection {
     /// The caller must write `Opened` first.
     #[error("the working day has not begun")]
     #[peer(1)]

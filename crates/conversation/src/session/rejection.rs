@@ -3,7 +3,7 @@
 use holdfast_base::codec::Row;
 use holdfast_base::codec::interned::get_field_name;
 use holdfast_base::types::Seq;
-use holdfast_config::center::FileRefusal;
+use holdfast_config::center::FileRejection;
 
 use crate::session::event::{Demand, Redirect};
 
@@ -11,7 +11,7 @@ use crate::session::event::{Demand, Redirect};
 #[rustfmt::skip]
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, Row)]
 #[peer(tag = 1)]
-pub enum Refusal {
+pub enum Rejection {
     #[error("there is no such session")]
     #[peer(1)]
     NoSession,
@@ -73,7 +73,7 @@ pub enum Refusal {
     Rewound,
     #[error(transparent)]
     #[peer(24)]
-    File(#[peer(flatten)] #[from] FileRefusal),
+    File(#[peer(flatten)] #[from] FileRejection),
     #[error("there is no such file, or it is deleted")]
     #[peer(25)]
     NoFile,
