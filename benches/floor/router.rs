@@ -11,7 +11,7 @@ use holdfast::session::event::{Event, EventKind};
 use holdfast::session::input::{Act, ActRequest};
 use holdfast::shard::api::request::{Request, Response};
 use holdfast::shard::api::{
-    Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Wait,
+    BoxFuture, Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter,
 };
 use holdfast::store::codec;
 use holdfast::types::{Audience, PartyId, Seq, SessionId};
@@ -86,7 +86,7 @@ impl SessionRouter for Floor {
         Arc::clone(&self.center)
     }
 
-    fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         match request {
             Request::Change { session, ask, .. } => {
                 let insert = Arc::clone(&self.insert);
@@ -118,7 +118,7 @@ impl SessionRouter for Floor {
         session: SessionId,
         _from: Seq,
         to: Mailbox,
-    ) -> Wait<Result<Seq, RequestError>> {
+    ) -> BoxFuture<Result<Seq, RequestError>> {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
         known.followers.push(to);

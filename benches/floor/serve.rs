@@ -12,7 +12,7 @@ use holdfast::node::assembly::{self, Build, Built, Peering, prepare};
 use holdfast::node::config::{Role, Settings};
 use holdfast::node::lifecycle::Lifecycle;
 use holdfast::runtime::Runtime;
-use holdfast::shard::api::{SessionRouter, Wait};
+use holdfast::shard::api::{BoxFuture, SessionRouter};
 
 use crate::insert::Insert;
 use crate::router::Floor;
@@ -25,7 +25,7 @@ impl Build for Baseline {
         _settings: &Settings,
         runtime: Arc<dyn Runtime>,
         _inside: (Lifecycle, Peering),
-    ) -> Wait<Result<Built>> {
+    ) -> BoxFuture<Result<Built>> {
         Box::pin(async move {
             let router: Arc<dyn SessionRouter> = Floor::new(self.0, Arc::clone(&runtime))?;
             let bounds = Bounds { per_address: 0, per_node: 0 };

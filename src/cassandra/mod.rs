@@ -24,7 +24,7 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection, fences,
 };
 use parking_lot::Mutex;
@@ -53,7 +53,7 @@ mod tests;
 
 /// Validates a new session, for example its schema version. The error tells the operator what to do, and the
 /// connection is retried later.
-pub type Check = Arc<dyn Fn(Arc<Session>) -> Pending<Result<(), String>> + Send + Sync>;
+pub type Check = Arc<dyn Fn(Arc<Session>) -> BoxFuture<Result<(), String>> + Send + Sync>;
 
 /// A check that accepts any cluster.
 #[must_use]
@@ -282,8 +282,8 @@ impl Shared {
 
 /// Polls a future once, so that its request is sent before the caller awaits it. The next poll replaces the
 /// no-op waker. Outside a tokio runtime, which the driver needs, the future is left unpolled.
-fn eager<T: Send + 'static>(work: impl Future<Output = T> + Send + 'static) -> Pending<T> {
-    let mut work: Pending<T> = Box::pin(work);
+fn eager<T: Send + 'static>(work: impl Future<Output = T> + Send + 'static) -> BoxFuture<T> {
+    let mut work: BoxFuture<T> = Box::pin(work);
     if tokio::runtime::Handle::try_current().is_ok()
         && let Poll::Ready(done) = work.as_mut().poll(&mut Context::from_waker(Waker::noop()))
     {
@@ -313,7 +313,7 @@ impl Rows for Cassandra {
         (!self.shared.open() || self.shared.is_nearly_full()).then_some(WriteRejection::Busy)
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let shared = self.shared.clone();
         let hold = match shared.hold(write::group::weigh(&batch.mutations)) {
             Ok(hold) => hold,
@@ -341,7 +341,7 @@ impl Rows for Cassandra {
         })
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
             let link = shared.reach().await.map_err(|away| shared.away(&away))?;
@@ -349,7 +349,7 @@ impl Rows for Cassandra {
         })
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
             let link = shared.reach().await.map_err(|away| shared.away(&away))?;
@@ -357,7 +357,7 @@ impl Rows for Cassandra {
         })
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
             let link = shared.reach().await.map_err(|away| shared.away(&away))?;
@@ -365,7 +365,7 @@ impl Rows for Cassandra {
         })
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let shared = self.shared.clone();
         eager(async move {
             let link = shared.reach().await.map_err(|away| shared.away(&away))?;
@@ -373,7 +373,7 @@ impl Rows for Cassandra {
         })
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.write(Batch { mutations: fences::mutations(of) })
     }
 
@@ -383,7 +383,7 @@ impl Rows for Cassandra {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
             match shared.reach().await {

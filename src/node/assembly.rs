@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use axum::Router;
 use holdfast_base::limits;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::runtime::Runtime;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -60,7 +60,7 @@ pub trait Build: Send {
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
         inside: (Lifecycle, Peering),
-    ) -> Wait<anyhow::Result<Built>>;
+    ) -> BoxFuture<anyhow::Result<Built>>;
 }
 
 /// Why a node did not start.
@@ -277,7 +277,7 @@ async fn ended(all: &mut tokio::sync::mpsc::Receiver<()>, count: usize) {
 /// The `part`, `drain` and `close` steps of [`Built`].
 type ShutdownSteps = (Step, Step, Step);
 
-type Step = Box<dyn FnOnce() -> Wait<()> + Send>;
+type Step = Box<dyn FnOnce() -> BoxFuture<()> + Send>;
 
 /// Creates the data directory, accessible only to its owner.
 pub fn prepare(directory: &Path) -> std::io::Result<()> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -29,7 +29,7 @@ impl Rows for Corner {
         self.store.admits()
     }
 
-    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         for mutation in &mut batch.mutations {
             let (Mutation::Put { table, partition, .. }
             | Mutation::Delete { table, partition, .. }
@@ -41,15 +41,15 @@ impl Rows for Corner {
         self.store.write(batch)
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.store.read(Slice { partition: self.salted(&slice.partition), ..slice })
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.store.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.store.fence(of)
     }
 
@@ -59,7 +59,7 @@ impl Rows for Corner {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.store.compare_and_set(table, (self.salted(&key.0), key.1), expected, value)
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_store::metrics;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -108,8 +108,8 @@ impl Encrypted {
     fn read_with(
         &self,
         slice: Slice,
-        read: impl FnOnce(Slice) -> Pending<Result<Page, ReadError>>,
-    ) -> Pending<Result<Page, ReadError>> {
+        read: impl FnOnce(Slice) -> BoxFuture<Result<Page, ReadError>>,
+    ) -> BoxFuture<Result<Page, ReadError>> {
         // A page has as many rows as without encryption, so no caller needs another read.
         let bytes = slice.bytes.saturating_add(slice.limit.saturating_mul(OVERHEAD));
         let page = read(Slice { bytes, ..slice.clone() });
@@ -127,7 +127,7 @@ impl Rows for Encrypted {
         true
     }
 
-    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         for mutation in &mut batch.mutations {
             match mutation {
                 Mutation::Put { table, partition, clustering, value, .. } => {
@@ -139,23 +139,23 @@ impl Rows for Encrypted {
         self.inner.write(batch)
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.read_with(slice, |slice| self.inner.read(slice))
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.read_with(slice, |slice| self.inner.read_all_replicas(slice))
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.read_with(slice, |slice| self.inner.read_committed(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.inner.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.inner.fence(of)
     }
 
@@ -165,7 +165,7 @@ impl Rows for Encrypted {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let encrypt = |value: Bytes| self.cipher.encrypt((table, &key.0[..], &key.1[..]), &value);
         let swap = self.inner.compare_and_set(table, key.clone(), expected.map(encrypt), encrypt(value));
         let cipher = self.cipher.clone();

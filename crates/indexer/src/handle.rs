@@ -10,7 +10,7 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_conversation::session::RecordState;
 use holdfast_search::{Cipher, Index, IndexError, Page, Request};
 use holdfast_shard_api::api::background::{JournalSource, RecordFilter};
-use holdfast_shard_api::api::{RecordQuery, Wait};
+use holdfast_shard_api::api::{BoxFuture, RecordQuery};
 use holdfast_store::runtime::{Runtime, oneshot, watch};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -182,7 +182,7 @@ impl Indexer {
 }
 
 impl RecordFilter for Indexer {
-    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> Wait<BTreeSet<SessionId>> {
+    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> BoxFuture<BTreeSet<SessionId>> {
         let mut filters = Vec::new();
         filters.extend(query.queue.as_deref().map(|queue| Key::Queue.is(queue)));
         filters.extend(query.disposition.as_deref().map(|code| Key::Disposition.is(code)));

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_search::{Index, IndexError, Manifest, Opened, Replica, Writer, has_index, read_chunk};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::metrics;
 use serde::{Deserialize, Serialize};
 
@@ -34,7 +34,7 @@ pub trait IndexPeers: Send + Sync + 'static {
     fn others(&self) -> Vec<String>;
 
     /// The result of [`crate::Indexer::serve_copy`] on that node.
-    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> Wait<Option<Vec<u8>>>;
+    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>>;
 }
 
 /// A node without a cluster.
@@ -49,7 +49,7 @@ impl IndexPeers for Alone {
         Vec::new()
     }
 
-    fn call(&self, _: &str, _: Vec<u8>, _: Duration) -> Wait<Option<Vec<u8>>> {
+    fn call(&self, _: &str, _: Vec<u8>, _: Duration) -> BoxFuture<Option<Vec<u8>>> {
         Box::pin(std::future::ready(None))
     }
 }
@@ -237,7 +237,7 @@ impl Context {
     fn on_disk<T: Send + 'static>(
         &self,
         work: impl FnOnce(&Path) -> Result<T, IndexError> + Send + 'static,
-    ) -> Wait<Result<T, IndexError>> {
+    ) -> BoxFuture<Result<T, IndexError>> {
         let directory = self.options.directory.clone();
         let runtime = self.runtime.clone();
         Box::pin(async move { blocking(&*runtime, move || work(&directory)).await })

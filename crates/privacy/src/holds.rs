@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_conversation::contact::Contact;
 use holdfast_conversation::session::Head;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::erasure::Holds;
 use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_store::store::erasure::{self, Marker};
@@ -167,7 +167,7 @@ impl Privacy {
 }
 
 impl Holds for Privacy {
-    fn is_held(&self, session: SessionId) -> Wait<Result<bool, ReadError>> {
+    fn is_held(&self, session: SessionId) -> BoxFuture<Result<bool, ReadError>> {
         let privacy = self.clone();
         Box::pin(async move {
             let is_held = async {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::{Head, RecordState};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::history::related::{RelatedError, Relation, Relations, Relative};
 use holdfast_store::store::contacts::Hasher;
@@ -28,7 +28,7 @@ impl Privacy {
         is_newest: bool,
     ) -> Result<Vec<Relative>> {
         let privacy = self.clone();
-        let refresh = move |session, stored, is_named| -> Wait<Result<Option<Head>, RelatedError>> {
+        let refresh = move |session, stored, is_named| -> BoxFuture<Result<Option<Head>, RelatedError>> {
             let head = privacy.clone().refreshed(session, stored, is_newest, is_named);
             Box::pin(async move { Ok(head.await.map_err(|error| ReadError(error.to_string()))?) })
         };

@@ -16,7 +16,7 @@ use holdfast_store::store::journal::row::Stored;
 use holdfast_store::store::journal::{Epoch, Unreadable, keys, lists};
 use holdfast_store::store::reading::{self, PartitionRows, Proof};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -186,7 +186,7 @@ pub(crate) struct Rebased {
 }
 
 impl Rows for Rebased {
-    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         for mutation in &mut batch.mutations {
             // Larger timestamps encode an epoch or a time, and so increase without this adjustment.
             if let Mutation::Put { table, timestamp, .. } | Mutation::Delete { table, timestamp, .. } =
@@ -208,23 +208,23 @@ impl Rows for Rebased {
         self.rows.is_encrypted()
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read(slice)
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read_all_replicas(slice)
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read_committed(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.rows.fence(of)
     }
 
@@ -234,7 +234,7 @@ impl Rows for Rebased {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.rows.compare_and_set(table, key, expected, value)
     }
 }

@@ -10,7 +10,7 @@ use holdfast_core::shard::fence::CheckPace;
 use holdfast_encryption::rows::RowCipher;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
 use scylla::client::session::Session;
 
@@ -241,7 +241,7 @@ impl SchemaGate {
 }
 
 /// There is nothing to wait for, because in-flight requests ended with the shards.
-fn close(store: Arc<Cassandra>) -> Pending<()> {
+fn close(store: Arc<Cassandra>) -> BoxFuture<()> {
     store.close();
     Box::pin(std::future::ready(()))
 }

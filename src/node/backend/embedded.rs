@@ -9,7 +9,7 @@ use holdfast_core::shard::fence::CheckPace;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::rows::embedded::{self, Embedded, Options};
 
 use super::super::config::Settings;
@@ -45,7 +45,7 @@ pub(super) async fn start(
     runtime.spawn(Box::pin(rewriter.clone().run_weekly(directory.join("store.redb"))));
     let runtime = runtime.clone();
     let router = shards.router.clone();
-    let stop = Box::new(move |deadline| -> Pending<()> { Box::pin(shards.stop(deadline)) });
+    let stop = Box::new(move |deadline| -> BoxFuture<()> { Box::pin(shards.stop(deadline)) });
     Ok(Running {
         router,
         outside,
@@ -86,7 +86,7 @@ pub(super) async fn beside<T: Send + 'static>(
     result.await.context("the operation was canceled")
 }
 
-fn close(runtime: Arc<dyn Runtime>, store: Arc<Embedded>) -> Pending<()> {
+fn close(runtime: Arc<dyn Runtime>, store: Arc<Embedded>) -> BoxFuture<()> {
     Box::pin(async move {
         if let Err(error) = beside(&runtime, move || store.close()).await {
             tracing::error!(error = %error, "the store was not closed cleanly; the next start will recover it");

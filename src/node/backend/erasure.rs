@@ -5,7 +5,7 @@ use std::sync::Arc;
 use holdfast_base::types::SessionId;
 use holdfast_indexer::Indexer;
 use holdfast_outbound::files::{FileCopy, Files};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
 
 /// Builds the erasure ports of the node named `node`. The file store and the search index are both optional.
@@ -20,7 +20,7 @@ pub(super) fn ports(node: &str, files: Option<Files>, indexer: Option<Indexer>) 
 struct NodeFiles(Option<Files>);
 
 impl FileDeleter for NodeFiles {
-    fn delete(&self, session: SessionId, key: u128) -> Wait<bool> {
+    fn delete(&self, session: SessionId, key: u128) -> BoxFuture<bool> {
         let files = self.0.clone();
         Box::pin(async move {
             let deleted = match files {
@@ -39,7 +39,7 @@ impl FileDeleter for NodeFiles {
 struct NodeIndex(Option<Indexer>);
 
 impl IndexPurger for NodeIndex {
-    fn purge(&self) -> Wait<()> {
+    fn purge(&self) -> BoxFuture<()> {
         let indexer = self.0.clone();
         Box::pin(async move {
             if let Some(indexer) = indexer {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::Context as _;
 use holdfast_outbound::files::backend::{Bucket, open_bucket, open_directory};
-use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::export::{Location, NightlyExport};
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
@@ -77,7 +77,7 @@ impl Location for ObjectLocation {
         &self.name
     }
 
-    fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>> {
+    fn put(&self, path: &str, content: Vec<u8>) -> BoxFuture<Result<(), String>> {
         let (store, key) = self.object(path);
         let file = self.directory.as_ref().map(|directory| directory.join(key.to_string()));
         Box::pin(async move {
@@ -88,7 +88,7 @@ impl Location for ObjectLocation {
         })
     }
 
-    fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>> {
+    fn list(&self, folder: &str) -> BoxFuture<Result<Vec<String>, String>> {
         let (store, key) = self.object(folder);
         Box::pin(async move {
             let listed = store.list_with_delimiter(Some(&key)).await.map_err(|error| error.to_string())?;
@@ -100,7 +100,7 @@ impl Location for ObjectLocation {
         })
     }
 
-    fn delete(&self, path: &str) -> Wait<Result<(), String>> {
+    fn delete(&self, path: &str) -> BoxFuture<Result<(), String>> {
         let (store, key) = self.object(path);
         Box::pin(async move {
             match store.delete(&key).await {

@@ -39,11 +39,11 @@ use holdfast_outbound::decisions::DecisionLog;
 use holdfast_outbound::files::sweep::Sweeper;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
-use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::{Pending, Rows};
+use holdfast_store::store::rows::{BoxFuture, Rows};
 
 use super::assembly::{Build, Built, Peering, Within};
 use super::cli::demo::Initial;
@@ -83,11 +83,11 @@ struct Running {
     isolated: Option<Isolated>,
     relay: Option<cluster::peers::LinkedRelay>,
     stop: Stop,
-    close: Box<dyn FnOnce() -> Wait<()> + Send>,
+    close: Box<dyn FnOnce() -> BoxFuture<()> + Send>,
 }
 
 /// Stops the shards within a deadline.
-type Stop = Box<dyn FnOnce(Duration) -> Wait<()> + Send>;
+type Stop = Box<dyn FnOnce(Duration) -> BoxFuture<()> + Send>;
 
 impl Build for NodeBuilder {
     fn build(
@@ -95,7 +95,7 @@ impl Build for NodeBuilder {
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
         (lifecycle, peer): (Lifecycle, Peering),
-    ) -> Wait<anyhow::Result<Built>> {
+    ) -> BoxFuture<anyhow::Result<Built>> {
         let settings = settings.clone();
         Box::pin(async move {
             let running = match settings.store.kind {
@@ -228,12 +228,12 @@ fn client_rules(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
 }
 
 /// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.
-fn part(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> Pending<()> + Send> {
+fn part(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> BoxFuture<()> + Send> {
     Box::new(move || Box::pin(async move { edges.part().await }))
 }
 
 /// Tells clients to reconnect before the workers stop, so that pending requests still get responses.
-fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> Pending<()> {
+fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> BoxFuture<()> {
     Box::pin(async move {
         edges.close().await;
         if let Some(channels) = edges.channels.get() {

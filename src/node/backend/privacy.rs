@@ -9,7 +9,7 @@ use holdfast_base::types::{JournalId, Time};
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_privacy::api::{ErasureStatus, RetentionPass};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, PrivacyJob};
-use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::Finalizer;
 use holdfast_store::store::rows::Rows;
 
@@ -37,16 +37,16 @@ struct Ports {
 }
 
 impl JobPorts for Ports {
-    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>> {
         Box::pin(self.statistics.clone().finalize(journals))
     }
 
-    fn delete_originals(&self, originals: Originals) -> Wait<Result<(), String>> {
+    fn delete_originals(&self, originals: Originals) -> BoxFuture<Result<(), String>> {
         let channels = self.channels.upgrade();
         Box::pin(async move { channels.ok_or("the node is stopping")?.delete_originals(&originals).await })
     }
 
-    fn overwrite_erased(&self, is_index_purged: bool) -> Wait<Result<(), String>> {
+    fn overwrite_erased(&self, is_index_purged: bool) -> BoxFuture<Result<(), String>> {
         let rewriter = self.rewriter.clone();
         Box::pin(async move {
             match rewriter {
@@ -61,7 +61,7 @@ impl JobPorts for Ports {
         })
     }
 
-    fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {
+    fn audit(&self, event: JobEvent) -> BoxFuture<Result<(), String>> {
         let log = self.audit_log.clone();
         let event = describe(event);
         Box::pin(async move {
@@ -76,7 +76,7 @@ impl JobPorts for Ports {
         })
     }
 
-    fn expire_audit(&self, before: Time) -> Wait<Result<(), String>> {
+    fn expire_audit(&self, before: Time) -> BoxFuture<Result<(), String>> {
         let rows = self.rows.clone();
         Box::pin(async move {
             holdfast_audit::expire(&*rows, before).await.map(drop).map_err(|error| error.to_string())

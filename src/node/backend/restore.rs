@@ -27,7 +27,7 @@ use holdfast_outbound::outbound::Outbound;
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, RequestError, StaffRouter};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
@@ -165,7 +165,7 @@ struct HeartbeatJob {
 }
 
 impl MaintenanceJob for HeartbeatJob {
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let Self { log, node, runtime } = self.clone();
         Box::pin(async move {
             let entry = Decision::Started { node };
@@ -221,7 +221,7 @@ struct ReplayJob {
 }
 
 impl MaintenanceJob for ReplayJob {
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let job = self.clone();
         Box::pin(async move {
             let (Some(shared), Some(router)) = (job.shared.upgrade(), job.router.upgrade()) else { return };

@@ -12,7 +12,7 @@ use std::time::Duration;
 use axum::body::{Body, Bytes};
 use axum::http::{Request, header};
 use holdfast_base::limits::{REJECTED_UPLOAD_DRAIN, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::runtime::Runtime;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
 
@@ -49,7 +49,7 @@ struct Timed {
     /// waits, and grows with each received byte.
     credit_ms: u64,
     /// The start time and the timer of the current wait.
-    waiting: Option<(u64, Wait<()>)>,
+    waiting: Option<(u64, BoxFuture<()>)>,
 }
 
 impl Timed {

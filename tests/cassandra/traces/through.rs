@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
 /// Replaces `Rows::write`.
-type Writing = Box<dyn Fn(&Arc<dyn Rows>, Batch) -> Pending<Result<(), WriteError>> + Send + Sync>;
+type Writing = Box<dyn Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync>;
 
 /// A store wrapper that forwards everything it does not intercept.
 pub struct Through {
@@ -23,7 +23,7 @@ impl Through {
     /// Routes writes through `writing`.
     pub fn writing(
         rows: Arc<dyn Rows>,
-        writing: impl Fn(&Arc<dyn Rows>, Batch) -> Pending<Result<(), WriteError>> + Send + Sync + 'static,
+        writing: impl Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync + 'static,
     ) -> Self {
         Self { writing: Box::new(writing), ..Self::straight(rows) }
     }
@@ -48,22 +48,22 @@ impl Rows for Through {
         self.rows.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         (self.writing)(&self.rows, batch)
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         match self.fence_state {
             Some(answer) => Box::pin(async move { Ok(answer) }),
             None => self.rows.check_fence(of),
         }
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         match self.fenced.clone() {
             Some(answer) => Box::pin(async { answer }),
             None => self.rows.fence(of),
@@ -76,7 +76,7 @@ impl Rows for Through {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.rows.compare_and_set(table, key, expected, value)
     }
 }

@@ -17,7 +17,7 @@ use holdfast::runtime::{Runtime as _, mpsc, watch};
 use holdfast::shard::api::nodes::{Lost, Method, Peers};
 use holdfast::shard::api::outbound::NoOutbound;
 use holdfast::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
-use holdfast::shard::api::{StaffRouter, Wait};
+use holdfast::shard::api::{BoxFuture, StaffRouter};
 use holdfast::shard::fence::CheckPace;
 use holdfast::shard::router::PeerServer;
 use holdfast::shard::takeovers::TakeoverLog;
@@ -154,19 +154,19 @@ fn start_jobs(router: &dyn StaffRouter, directory: &TempDir, peers: IndexLinks) 
 struct Unaudited(Finalizer);
 
 impl JobPorts for Unaudited {
-    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>> {
         Box::pin(self.0.clone().finalize(journals))
     }
 
-    fn delete_originals(&self, _: Originals) -> Wait<Result<(), String>> {
+    fn delete_originals(&self, _: Originals) -> BoxFuture<Result<(), String>> {
         Box::pin(ready(Ok(())))
     }
 
-    fn audit(&self, _: JobEvent) -> Wait<Result<(), String>> {
+    fn audit(&self, _: JobEvent) -> BoxFuture<Result<(), String>> {
         Box::pin(ready(Ok(())))
     }
 
-    fn expire_audit(&self, _: Time) -> Wait<Result<(), String>> {
+    fn expire_audit(&self, _: Time) -> BoxFuture<Result<(), String>> {
         Box::pin(ready(Ok(())))
     }
 }
@@ -186,7 +186,7 @@ impl OwnershipLog for SharedLog {
         self.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
         let before = self.view();
         let mut map = Map::clone(&before.map);
         let applied = before.applied + 1;
@@ -207,7 +207,7 @@ struct Links {
 }
 
 impl Peers for Links {
-    fn call(&self, node: &str, method: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(&self, node: &str, method: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
         let call = self.servers.lock().get(node).map(|server| server.call(&self.from, method, body));
         Box::pin(async move { call.ok_or(Lost)?.await })
     }
@@ -236,7 +236,7 @@ impl IndexPeers for IndexLinks {
         self.indexers.upgrade().map(|all| all.lock().keys().cloned().collect()).unwrap_or_default()
     }
 
-    fn call(&self, node: &str, request: Vec<u8>, _: Duration) -> Wait<Option<Vec<u8>>> {
+    fn call(&self, node: &str, request: Vec<u8>, _: Duration) -> BoxFuture<Option<Vec<u8>>> {
         let indexer = self.indexers.upgrade().and_then(|all| all.lock().get(node).cloned());
         Box::pin(async move { indexer?.serve_copy(&request).await })
     }

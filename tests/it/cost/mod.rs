@@ -17,7 +17,7 @@ use axum::body::Body;
 use axum::http::Request;
 use futures_util::future::join_all;
 use holdfast::runtime::{Real, Runtime as _};
-use holdfast::store::rows::{Mutation, Pending, Table};
+use holdfast::store::rows::{BoxFuture, Mutation, Table};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
@@ -74,7 +74,7 @@ fn text(value: &Value) -> String {
     value.as_str().expect("a string").to_owned()
 }
 
-fn round_trip() -> Pending<()> {
+fn round_trip() -> BoxFuture<()> {
     Real::start().sleep(Duration::from_millis(ROUND_TRIP_MS))
 }
 

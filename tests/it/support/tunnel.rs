@@ -6,7 +6,7 @@ use axum::Router;
 use axum::extract::Request;
 use axum::response::Response;
 use holdfast::edge::policy::files::relay::{FileRelay, NotRelayed};
-use holdfast::shard::api::Wait;
+use holdfast::shard::api::BoxFuture;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 
@@ -14,7 +14,7 @@ use tower::ServiceExt as _;
 pub struct Tunnel(pub Arc<Mutex<Option<Router>>>);
 
 impl FileRelay for Tunnel {
-    fn send(&self, mut request: Request) -> Wait<Result<Response, NotRelayed>> {
+    fn send(&self, mut request: Request) -> BoxFuture<Result<Response, NotRelayed>> {
         // A connection does not carry the edge's routing state.
         request.extensions_mut().clear();
         let node = self.0.lock().clone();

@@ -19,7 +19,7 @@ use holdfast_config::center::Center;
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Wait};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal};
 
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
@@ -169,8 +169,8 @@ enum Turn {
 struct RareTurns<'a> {
     leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
-    timer: Wait<()>,
-    lapsed: Wait<Lapse>,
+    timer: BoxFuture<()>,
+    lapsed: BoxFuture<Lapse>,
 }
 
 impl RareTurns<'_> {
@@ -292,7 +292,7 @@ impl Connection {
     }
 
     /// Completes when the staff member's credential becomes invalid or their rights change.
-    fn lapsed(&self) -> Wait<Lapse> {
+    fn lapsed(&self) -> BoxFuture<Lapse> {
         match self.peer.grant.clone() {
             Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.shared))),
             None => Box::pin(std::future::pending()),

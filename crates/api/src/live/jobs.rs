@@ -13,7 +13,9 @@ use holdfast_conversation::agent::event::AgentAct;
 use holdfast_conversation::session::event::Demand;
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_shard_api::api::overview::Seen;
-use holdfast_shard_api::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Wait};
+use holdfast_shard_api::api::{
+    AgentSummary, BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError,
+};
 use holdfast_store::runtime::{oneshot, watch};
 
 use super::agent_side::About;
@@ -181,7 +183,7 @@ pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first
 }
 
 /// Sleeps for `pause`, and then waits for an update of the board.
-pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, pause: Wait<()>) {
+pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, pause: BoxFuture<()>) {
     jobs.push(Box::pin(async move {
         pause.await;
         let _ = seen.changed().await;

@@ -13,7 +13,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::account_security::{self, AccountSecurity};
 use holdfast_shard_api::api::access::{Access, Accounts};
 use holdfast_shard_api::api::{
-    AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
+    AgentSummary, ApplyError, BoxFuture, Document, Mailbox, Receipt, RequestError, StaffRouter,
 };
 
 use super::boards::view::{Index, recent_overview};
@@ -48,7 +48,7 @@ impl Roster {
 
     forward! {
         fn center() -> Arc<Center>;
-        fn refresh_center() -> Wait<()>;
+        fn refresh_center() -> BoxFuture<()>;
         fn access() -> Option<&Access>;
         fn agent(agent: AgentId) -> Reply<AgentSummary>;
         fn ask_agent(agent: AgentId, id: MessageId, act: AgentAct) -> Reply<Receipt>;
@@ -57,7 +57,7 @@ impl Roster {
         fn put_person(agent: AgentId, person: Person) -> Reply<()>;
         fn responses() -> Arc<Document>;
         fn responses_text(version: u64) -> Reply<Option<String>>;
-        fn apply_responses(base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
+        fn apply_responses(base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>>;
     }
 
     /// See [`account_security::read`].

@@ -11,12 +11,12 @@ use holdfast_mail::credentials;
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::request::{FirstMessage, Request};
 use holdfast_shard_api::api::{
-    EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, Wait, capacity,
+    BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, capacity,
 };
 
 use super::{ApiState, Customer};
 
-pub(super) type Reply<T> = Wait<Result<T, RequestError>>;
+pub(super) type Reply<T> = BoxFuture<Result<T, RequestError>>;
 
 /// Declares methods that call the same method of `self.0`.
 macro_rules! forward {
@@ -46,7 +46,7 @@ impl ApiState {
 
 impl<'a> Sessions<'a> {
     forward! {
-        fn renewed(known: u64) -> Wait<()>;
+        fn renewed(known: u64) -> BoxFuture<()>;
         fn access() -> Option<&'a Access>;
         fn attach(who: Principal, session: SessionId, from: Seq, to: Mailbox) -> Reply<Seq>;
         fn detach(session: SessionId, to: &Mailbox);

@@ -16,7 +16,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
 use holdfast_outbound::json::responses::session::PageJson;
-use holdfast_shard_api::api::{EventPage, Principal, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, EventPage, Principal, RequestError};
 
 use super::access::expiry;
 use super::follow::{Follower, News};
@@ -157,7 +157,7 @@ type Frame = Result<SseEvent, std::convert::Infallible>;
 type Queued = (SseEvent, Charge);
 
 /// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
-type Source = (Arc<ApiState>, Follower, Option<u128>, Wait<()>);
+type Source = (Arc<ApiState>, Follower, Option<u128>, BoxFuture<()>);
 
 /// Each step yields a burst of frames; the last one yields `ended` or `refused`.
 fn frames(

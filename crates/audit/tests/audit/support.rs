@@ -10,7 +10,7 @@ use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_store::runtime::{Real, Runtime};
 use holdfast_store::store::rows::doubles::{Faulty, Memory};
-use holdfast_store::store::rows::{Mutation, Pending, Table};
+use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
 
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;
@@ -36,11 +36,11 @@ impl Runtime for Clock {
         self.real.monotonic()
     }
 
-    fn spawn(&self, task: Pending<()>) {
+    fn spawn(&self, task: BoxFuture<()>) {
         self.real.spawn(task);
     }
 
-    fn sleep(&self, wait: Duration) -> Pending<()> {
+    fn sleep(&self, wait: Duration) -> BoxFuture<()> {
         self.real.sleep(wait)
     }
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_indexer::{IndexPeers, Indexer, Status};
 use holdfast_search::is_index_file;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_store::store::changes::ChangeState;
 
@@ -43,7 +43,7 @@ impl IndexPeers for Link {
         vec!["peer".to_owned()]
     }
 
-    fn call(&self, _: &str, request: Vec<u8>, _: Duration) -> Wait<Option<Vec<u8>>> {
+    fn call(&self, _: &str, request: Vec<u8>, _: Duration) -> BoxFuture<Option<Vec<u8>>> {
         let peer = self.peer.clone();
         let fault = self.fault;
         let gate = self.gate.clone();

@@ -14,7 +14,7 @@ use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::Event;
 use holdfast_indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
 use holdfast_search::Request;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
 use holdfast_shard_api::record_month;
 use holdfast_store::runtime::{Real, Runtime};
@@ -47,11 +47,11 @@ impl Runtime for Clock {
         self.real.monotonic() * u64::from(SPEED)
     }
 
-    fn spawn(&self, task: Wait<()>) {
+    fn spawn(&self, task: BoxFuture<()>) {
         self.real.spawn(task);
     }
 
-    fn sleep(&self, wait: Duration) -> Wait<()> {
+    fn sleep(&self, wait: Duration) -> BoxFuture<()> {
         self.real.sleep(wait / SPEED)
     }
 
@@ -97,7 +97,7 @@ impl JournalSource for Source {
         Box::pin(std::future::ready(Ok(None)))
     }
 
-    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+    fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>> {
         unreachable!("the indexer ignores agents")
     }
 

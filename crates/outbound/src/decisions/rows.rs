@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_store::runtime::oneshot;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -64,7 +64,7 @@ impl RowChange {
         &self,
         rows: &dyn Rows,
         expected: Option<Bytes>,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let key = (self.partition.clone(), self.clustering.clone());
         rows.compare_and_set(self.table.table(), key, expected, self.value.clone())
     }
@@ -119,7 +119,7 @@ impl Rows for DecisionLog {
         self.0.rows.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let articles: Vec<RowChange> = batch.mutations.iter().filter_map(RowChange::of_article).collect();
         let written = self.0.rows.write(batch);
         if articles.is_empty() {
@@ -135,23 +135,23 @@ impl Rows for DecisionLog {
         })
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.0.rows.read(slice)
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.0.rows.read_all_replicas(slice)
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.0.rows.read_committed(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.0.rows.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.0.rows.fence(of)
     }
 
@@ -161,7 +161,7 @@ impl Rows for DecisionLog {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let Some(logged) = LoggedTable::of(table, &key.0).filter(|_| self.is_active()) else {
             return self.0.rows.compare_and_set(table, key, expected, value);
         };

@@ -2,12 +2,12 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_records::server::{FileStore, RecordsError};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 
 use super::{FileCopy, Files};
 
 impl FileStore for Files {
-    fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>> {
+    fn has(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>> {
         let files = self.clone();
         Box::pin(async move {
             let found = Files::has(&files, FileCopy { session, key }).await;

@@ -11,7 +11,7 @@ use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId};
 use holdfast_conversation::session::event::{Actor, EventKind, Notice, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::background::erasure::Holds;
-use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::ReadError;
 use holdfast_store::store::rows::embedded::{Options, open};
@@ -44,7 +44,7 @@ const DAY: u64 = 86_400_000;
 struct TestHolds(Mutex<Result<bool, ReadError>>);
 
 impl Holds for TestHolds {
-    fn is_held(&self, _: SessionId) -> Wait<Result<bool, ReadError>> {
+    fn is_held(&self, _: SessionId) -> BoxFuture<Result<bool, ReadError>> {
         Box::pin(std::future::ready(self.0.lock().clone()))
     }
 }

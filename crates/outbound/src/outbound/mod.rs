@@ -39,7 +39,7 @@ use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, TypingIndic
 use holdfast_shard_api::api::outbound::{ActionCall, Answer, Download, OutboundPort, Request};
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, watch};
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::status::StatusCell;
 
 use self::health::{HealthLog, Kind};
@@ -136,21 +136,21 @@ impl Outbound {
 }
 
 impl OutboundPort for Outbound {
-    fn download(&self, download: Download) -> Pending<()> {
+    fn download(&self, download: Download) -> BoxFuture<()> {
         channels::spawn_download(self.0.clone(), download)
     }
 
-    fn ask(&self, request: Request) -> Pending<Answer> {
+    fn ask(&self, request: Request) -> BoxFuture<Answer> {
         let shared = self.0.clone();
         Box::pin(async move { shared.send(&request).await })
     }
 
-    fn run_action(&self, call: ActionCall) -> Pending<(CallOutcome, String)> {
+    fn run_action(&self, call: ActionCall) -> BoxFuture<(CallOutcome, String)> {
         let shared = self.0.clone();
         Box::pin(async move { actions::run(&shared, &call).await })
     }
 
-    fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
+    fn deliver(&self, attempt: Attempt) -> BoxFuture<Outcome> {
         let shared = self.0.clone();
         Box::pin(async move { delivery::deliver(&shared, &attempt).await })
     }
@@ -161,7 +161,7 @@ impl OutboundPort for Outbound {
         }
     }
 
-    fn unsent(&self, session: SessionId, channel: &str, id: &MessageId, of: &MessageId) -> Pending<()> {
+    fn unsent(&self, session: SessionId, channel: &str, id: &MessageId, of: &MessageId) -> BoxFuture<()> {
         let log = self.0.decisions.get().cloned();
         let decision =
             Decision::Unsent { session, channel: channel.to_owned(), id: id.clone(), of: of.clone() };
@@ -172,7 +172,7 @@ impl OutboundPort for Outbound {
         })
     }
 
-    fn typing(&self, indicator: TypingIndicator) -> Pending<()> {
+    fn typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
         let shared = self.0.clone();
         Box::pin(async move { delivery::typing(&shared, indicator).await })
     }

@@ -23,7 +23,7 @@ use std::time::Duration;
 
 use futures_util::future::join;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::erasure::Eraser;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_store::metrics;
@@ -52,21 +52,21 @@ pub enum JobEvent {
 /// What the job needs from the statistics, the mailboxes and the audit log. An error is the cause as text.
 pub trait JobPorts: Send + Sync + 'static {
     /// Stores the final statistics of journals. Returns those for which that is done or can never be done.
-    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>>;
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>>;
 
     /// Deletes emails from their mailboxes.
-    fn delete_originals(&self, originals: Originals) -> Wait<Result<(), String>>;
+    fn delete_originals(&self, originals: Originals) -> BoxFuture<Result<(), String>>;
 
     /// Removes erased rows from the files of an embedded store. Its certificates also wait for the index.
-    fn overwrite_erased(&self, _is_index_purged: bool) -> Wait<Result<(), String>> {
+    fn overwrite_erased(&self, _is_index_purged: bool) -> BoxFuture<Result<(), String>> {
         Box::pin(std::future::ready(Ok(())))
     }
 
     /// Stores an audit entry.
-    fn audit(&self, event: JobEvent) -> Wait<Result<(), String>>;
+    fn audit(&self, event: JobEvent) -> BoxFuture<Result<(), String>>;
 
     /// Deletes audit entries that are older than `before`.
-    fn expire_audit(&self, before: Time) -> Wait<Result<(), String>>;
+    fn expire_audit(&self, before: Time) -> BoxFuture<Result<(), String>>;
 }
 
 /// Runs erasure requests and retention. Register it with the router of every node.
@@ -85,7 +85,7 @@ impl PrivacyJob {
 }
 
 impl MaintenanceJob for PrivacyJob {
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let privacy = self.privacy.clone();
         let eraser = self.eraser.clone();
         let ports = self.ports.clone();

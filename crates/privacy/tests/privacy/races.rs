@@ -13,11 +13,10 @@ use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::Event;
 use holdfast_privacy::api::{ErasureStatus, NewErasure, NewLegalHold};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
-use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use parking_lot::Mutex;
@@ -66,7 +65,7 @@ impl Flaky {
         self.random.lock().next_u64() % limit
     }
 
-    fn pause(&self, limit: u64) -> Pending<()> {
+    fn pause(&self, limit: u64) -> BoxFuture<()> {
         self.source.runtime().sleep(Duration::from_millis(self.below(limit)))
     }
 
@@ -74,8 +73,8 @@ impl Flaky {
         &self,
         outcome: u64,
         error: E,
-        work: impl FnOnce(&dyn Rows) -> Pending<Result<T, E>> + Send + 'static,
-    ) -> Pending<Result<T, E>> {
+        work: impl FnOnce(&dyn Rows) -> BoxFuture<Result<T, E>> + Send + 'static,
+    ) -> BoxFuture<Result<T, E>> {
         let this = self.clone();
         Box::pin(async move {
             this.pause(8).await;
@@ -94,11 +93,11 @@ impl Rows for Flaky {
         None
     }
 
-    fn write(&self, _: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, _: Batch) -> BoxFuture<Result<(), WriteError>> {
         unreachable!("the table changes only by compare-and-set")
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         // A pass reads the lists of many empty months.
         if slice.table == Table::RecordIndex {
             return self.source.rows().read(slice);
@@ -106,11 +105,11 @@ impl Rows for Flaky {
         self.call(self.read_outcome(), ReadError("lost".into()), |rows| rows.read(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.source.rows().check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.source.rows().fence(of)
     }
 
@@ -120,7 +119,7 @@ impl Rows for Flaky {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.call(self.swap_outcome(), WriteError::Unknown("lost".into()), move |rows| {
             rows.compare_and_set(table, key, expected, value)
         })
@@ -144,7 +143,7 @@ impl JournalSource for Flaky {
         self.source.center_version(version)
     }
 
-    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+    fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>> {
         self.source.agents()
     }
 

@@ -18,7 +18,7 @@ use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob, Reque
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::runtime::paused::Clock;
 use holdfast_store::store::reading::{self, Proof};
@@ -56,36 +56,36 @@ pub struct Ports {
 }
 
 impl JobPorts for Ports {
-    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>> {
         self.batches.fetch_add(1, SeqCst);
         let done = &BTreeSet::from_iter(journals) - &self.stuck.lock();
         self.finalized.lock().extend(done.clone());
         Box::pin(ready(done))
     }
 
-    fn delete_originals(&self, _: Originals) -> Wait<Result<(), String>> {
+    fn delete_originals(&self, _: Originals) -> BoxFuture<Result<(), String>> {
         Box::pin(ready(Ok(())))
     }
 
-    fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {
+    fn audit(&self, event: JobEvent) -> BoxFuture<Result<(), String>> {
         self.events.lock().push(event);
         Box::pin(ready(Ok(())))
     }
 
-    fn expire_audit(&self, before: Time) -> Wait<Result<(), String>> {
+    fn expire_audit(&self, before: Time) -> BoxFuture<Result<(), String>> {
         *self.audit_cutoff.lock() = Some(before);
         Box::pin(ready(Ok(())))
     }
 }
 
 impl FileDeleter for Ports {
-    fn delete(&self, _: SessionId, _: u128) -> Wait<bool> {
+    fn delete(&self, _: SessionId, _: u128) -> BoxFuture<bool> {
         Box::pin(ready(true))
     }
 }
 
 impl IndexPurger for Ports {
-    fn purge(&self) -> Wait<()> {
+    fn purge(&self) -> BoxFuture<()> {
         self.purges.fetch_add(1, SeqCst);
         Box::pin(ready(()))
     }
@@ -97,11 +97,11 @@ struct TestLease {
 }
 
 impl Lease for TestLease {
-    fn stamp(&self) -> Wait<i64> {
+    fn stamp(&self) -> BoxFuture<i64> {
         unreachable!("the job writes only by compare-and-set")
     }
 
-    fn confirm(&self) -> Wait<()> {
+    fn confirm(&self) -> BoxFuture<()> {
         if self.is_fenced.load(SeqCst) { Box::pin(std::future::pending()) } else { Box::pin(ready(())) }
     }
 }

@@ -19,7 +19,7 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_conversation::session::event::EventKind;
 use holdfast_privacy::{Privacy, PrivacyError};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
-use holdfast_shard_api::api::{RequestError, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError, StaffRouter};
 use holdfast_store::store::addresses::{AddressBook, AddressError};
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::reading::{Proof, proof};
@@ -34,7 +34,7 @@ const CONCURRENT_ENTRIES: usize = 32;
 /// A node's file store.
 pub trait FileStore: Send + Sync {
     /// Whether it has the copy with this key.
-    fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>>;
+    fn has(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>>;
 
     /// The most bytes of a file that it stores.
     fn max_file_size(&self) -> u64;

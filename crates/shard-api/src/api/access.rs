@@ -8,7 +8,7 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::{Binding, Revocation};
 use holdfast_store::runtime::watch;
 
-use super::{RequestError, Wait, place};
+use super::{BoxFuture, RequestError, place};
 
 /// Agents are hashed into this many groups, and a sign-out wakes only the streams of its agent's group.
 const WAKE_GROUPS: u16 = 32;
@@ -16,21 +16,21 @@ const WAKE_GROUPS: u16 = 32;
 /// The stored state of staff accounts, shared by all nodes.
 pub trait Accounts {
     /// Stores a revocation. It applies on this node on return, and on the others at their next poll.
-    fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>>;
+    fn revoke(&self, revocation: Revocation) -> BoxFuture<Result<(), RequestError>>;
 
     /// Reads the revocations that other nodes have stored since the last poll.
-    fn refresh_revocations(&self) -> Wait<Result<(), RequestError>>;
+    fn refresh_revocations(&self) -> BoxFuture<Result<(), RequestError>>;
 
     /// Refreshes at least the revocations of this agent.
-    fn refresh_revocations_of(&self, _agent: &AgentId) -> Wait<Result<(), RequestError>> {
+    fn refresh_revocations_of(&self, _agent: &AgentId) -> BoxFuture<Result<(), RequestError>> {
         self.refresh_revocations()
     }
 
     /// The identity that an account is bound to.
-    fn binding(&self, agent: AgentId) -> Wait<Result<Option<Binding>, RequestError>>;
+    fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<Binding>, RequestError>>;
 
     /// The account that an identity is bound to.
-    fn bound_account(&self, binding: Binding) -> Wait<Result<Option<AgentId>, RequestError>>;
+    fn bound_account(&self, binding: Binding) -> BoxFuture<Result<Option<AgentId>, RequestError>>;
 
     /// Replaces the account's binding `old` with `new`. Returns `false` if the current binding is neither.
     fn rebind(
@@ -38,15 +38,20 @@ pub trait Accounts {
         agent: AgentId,
         old: Option<Binding>,
         new: Option<Binding>,
-    ) -> Wait<Result<bool, RequestError>>;
+    ) -> BoxFuture<Result<bool, RequestError>>;
 
     /// Replaces an agent's effective password hash `old` with `new`. Returns `false` if the current hash is
     /// neither. The change applies on this node on return, and on the others at their next poll.
-    fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
+    fn change_password(
+        &self,
+        agent: AgentId,
+        old: String,
+        new: String,
+    ) -> BoxFuture<Result<bool, RequestError>>;
 
     /// Sets an agent's own `away_until`, which is stored apart from the configuration. It applies on this
     /// node on return, and on the others at their next poll.
-    fn set_away_until(&self, agent: AgentId, until: Option<String>) -> Wait<Result<(), RequestError>>;
+    fn set_away_until(&self, agent: AgentId, until: Option<String>) -> BoxFuture<Result<(), RequestError>>;
 
     /// The stored nickname and groups of a single sign-on user.
     fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;
@@ -114,12 +119,12 @@ impl Access {
     }
 
     /// Completes at the next change of the revocations, of passwords, or of the groups of single sign-on users.
-    pub fn changed(&self) -> Wait<()> {
+    pub fn changed(&self) -> BoxFuture<()> {
         next_change(self.state.subscribe())
     }
 
     /// Like [`Self::changed`], but ignores most revocations of other agents.
-    pub fn changed_for(&self, agent: &AgentId) -> Wait<()> {
+    pub fn changed_for(&self, agent: &AgentId) -> BoxFuture<()> {
         next_change(self.group(agent).subscribe())
     }
 
@@ -160,7 +165,7 @@ impl Access {
     }
 }
 
-fn next_change<T: Send + Sync + 'static>(mut receiver: watch::Receiver<T>) -> Wait<()> {
+fn next_change<T: Send + Sync + 'static>(mut receiver: watch::Receiver<T>) -> BoxFuture<()> {
     Box::pin(async move {
         if receiver.changed().await.is_err() {
             std::future::pending::<()>().await;

@@ -41,6 +41,7 @@ use holdfast_conversation::session::input::ActRequest;
 use holdfast_conversation::session::rejection::Rejection;
 use holdfast_store::runtime::watch;
 use holdfast_store::store::contacts::ContactReader;
+pub use holdfast_store::store::rows::BoxFuture;
 pub use mailbox::{Mailbox, MailboxMeter};
 use request::{Request, Response};
 pub use staffing::AgentSummary;
@@ -278,7 +279,7 @@ pub trait SessionRouter: Send + Sync + 'static {
 
     /// Completes when the active configuration version differs from `_known`. The default implementation
     /// never completes.
-    fn renewed(&self, _known: u64) -> Wait<()> {
+    fn renewed(&self, _known: u64) -> BoxFuture<()> {
         Box::pin(std::future::pending())
     }
 
@@ -289,7 +290,7 @@ pub trait SessionRouter: Send + Sync + 'static {
 
     /// Sends a request to the shard's owner. If the owner changes, the request is retried at the new owner
     /// until a response arrives or the deadline passes.
-    fn send(&self, request: Request) -> Wait<Result<Response, RequestError>>;
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>>;
 
     /// Performs an act and waits until it is published.
     fn ask(
@@ -297,14 +298,18 @@ pub trait SessionRouter: Send + Sync + 'static {
         who: Principal,
         session: SessionId,
         ask: ActRequest,
-    ) -> Wait<Result<Receipt, RequestError>> {
+    ) -> BoxFuture<Result<Receipt, RequestError>> {
         let sent = self.send(Request::Change { who, session, ask });
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
     /// Reserves an agent's capacity so that the agent can pull a conversation (take it without an offer).
     /// Returns the reservation and its wall-clock deadline. A retry returns the same two values.
-    fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
+    fn reserve_pull(
+        &self,
+        agent: AgentId,
+        pull: Pull,
+    ) -> BoxFuture<Result<(ReservationId, Time), RequestError>> {
         let reservation = pull.reservation(&agent);
         let id = MessageId(reservation.to_string());
         let act = AgentAct::Pull(pull);
@@ -328,7 +333,7 @@ pub trait SessionRouter: Send + Sync + 'static {
         session: SessionId,
         from: Seq,
         to: Mailbox,
-    ) -> Wait<Result<Seq, RequestError>>;
+    ) -> BoxFuture<Result<Seq, RequestError>>;
 
     /// Ends a subscription that [`SessionRouter::attach`] started.
     fn detach(&self, session: SessionId, to: &Mailbox);
@@ -343,13 +348,13 @@ pub trait SessionRouter: Send + Sync + 'static {
         session: SessionId,
         from: Seq,
         limit: usize,
-    ) -> Wait<Result<EventPage, RequestError>> {
+    ) -> BoxFuture<Result<EventPage, RequestError>> {
         let sent = self.send(Request::Page { who, session, from, limit });
         Box::pin(async move { sent.await?.into_page() })
     }
 
     /// The state of a session.
-    fn summary(&self, who: Principal, session: SessionId) -> Wait<Result<Summary, RequestError>> {
+    fn summary(&self, who: Principal, session: SessionId) -> BoxFuture<Result<Summary, RequestError>> {
         let sent = self.send(Request::Summary { who, session });
         let position = self.send(Request::QueuePosition { session });
         Box::pin(async move {
@@ -372,7 +377,12 @@ pub trait StaffRouter:
     + messaging::inbound::ChannelInbox
 {
     /// Performs an agent's act and waits until it is published.
-    fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
+    fn ask_agent(
+        &self,
+        agent: AgentId,
+        id: MessageId,
+        act: AgentAct,
+    ) -> BoxFuture<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });
         Box::pin(async move { sent.await?.into_receipt() })
     }
@@ -383,70 +393,79 @@ pub trait StaffRouter:
         &self,
         agent: AgentId,
         period: (Time, Time),
-    ) -> Wait<Result<Vec<AgentEvent>, RequestError>>;
+    ) -> BoxFuture<Result<Vec<AgentEvent>, RequestError>>;
 
     /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with
     /// [`StaffRouter::agent`] after attaching. The device counts as connected for as long as the stream
     /// lasts.
-    fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;
+    fn attach_agent(
+        &self,
+        agent: AgentId,
+        device: String,
+        to: Mailbox,
+    ) -> BoxFuture<Result<(), RequestError>>;
 
     /// Ends a subscription that [`StaffRouter::attach_agent`] started.
     fn detach_agent(&self, agent: &AgentId, to: &Mailbox);
 
     /// The state of an agent.
-    fn agent(&self, agent: AgentId) -> Wait<Result<AgentSummary, RequestError>> {
+    fn agent(&self, agent: AgentId) -> BoxFuture<Result<AgentSummary, RequestError>> {
         let sent = self.send(Request::AgentSummary { agent });
         Box::pin(async move { sent.await?.into_agent() })
     }
 
     /// Lists the records of the caller's units, including the records of open conversations.
-    fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>>;
+    fn records(&self, who: Principal, query: RecordQuery) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// Reads contacts from the store. The caller must check access rights.
     fn contacts(&self) -> ContactReader;
 
     /// Asks the contact directory to make a change, and waits until the change is stored.
-    fn change_contact(&self, request: ChangeRequest) -> Wait<Result<Written, contacts::DirectoryError>> {
+    fn change_contact(&self, request: ChangeRequest) -> BoxFuture<Result<Written, contacts::DirectoryError>> {
         let sent = self.send(Request::Contact(Box::new(ContactRequest::Change(request))));
         Box::pin(async move { contacts::written(sent.await?.into_contact()?) })
     }
 
     /// Validates and stores a new version of the configuration. `base` is the version that the caller edited.
-    fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>>;
+    fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> BoxFuture<Result<u64, ApplyError>>;
 
     /// Like [`Self::apply_center_as`], forced and without an author.
-    fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
+    fn apply_center(&self, base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>> {
         self.apply_center_as(base, text, Provenance { force: Force::All, ..Provenance::default() })
     }
 
     /// Runs this node's own checks on `center`, and returns the errors. `center` must already have passed the
     /// general validation.
-    fn check_center(&self, center: Center, source: VersionSource) -> Wait<Result<Vec<String>, RequestError>>;
+    fn check_center(
+        &self,
+        center: Center,
+        source: VersionSource,
+    ) -> BoxFuture<Result<Vec<String>, RequestError>>;
 
     /// Up to `limit` configuration versions whose number is less than `below`, newest first.
-    fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>>;
+    fn center_history(&self, below: u64, limit: usize) -> BoxFuture<Result<Vec<VersionInfo>, RequestError>>;
 
     /// The text of a configuration version; `None` selects the active version.
-    fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>>;
+    fn center_text(&self, version: Option<u64>) -> BoxFuture<Result<Option<(u64, String)>, RequestError>>;
 
     /// The active standard responses, as text. The caller is responsible for parsing the text, and for
     /// validating a new version before applying it.
     fn responses(&self) -> Arc<Document>;
 
     /// Stores a new version of the standard responses. `base` is the version that the caller edited.
-    fn apply_responses(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
+    fn apply_responses(&self, base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>>;
 
     /// The text of one version of the standard responses.
-    fn responses_text(&self, version: u64) -> Wait<Result<Option<String>, RequestError>>;
+    fn responses_text(&self, version: u64) -> BoxFuture<Result<Option<String>, RequestError>>;
 
     /// Stores a user who has signed in through single sign-on. Every node then knows the user as an agent.
-    fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>>;
+    fn put_person(&self, agent: AgentId, person: Person) -> BoxFuture<Result<(), RequestError>>;
 
     /// Whether an agent exists only through single sign-on, and not in the configuration.
     fn is_person(&self, agent: &AgentId) -> bool;
 
     /// Loads what other nodes have just stored: configuration versions and users of single sign-on.
-    fn refresh_center(&self) -> Wait<()>;
+    fn refresh_center(&self) -> BoxFuture<()>;
 
     /// The length and staffing of each queue, as last reported by the matchmaker.
     fn queues(&self) -> BTreeMap<String, crate::api::queues::QueueStatus>;
@@ -463,9 +482,6 @@ pub trait StaffRouter:
     /// secret.
     fn secret(&self) -> [u8; 32];
 }
-
-/// A future that the router returns.
-pub type Wait<T> = holdfast_store::store::rows::Pending<T>;
 
 /// Why a configuration was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

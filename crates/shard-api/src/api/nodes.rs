@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use holdfast_base::limits;
 
-use super::Wait;
+use super::BoxFuture;
 
 /// A shard's owner, according to this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub trait Owners: Send + Sync + 'static {
     fn owner(&self, shard: u16) -> Owner;
 
     /// Completes as soon as the shard's owner differs from `from`.
-    fn changed(&self, shard: u16, from: Owner) -> Wait<()>;
+    fn changed(&self, shard: u16, from: Owner) -> BoxFuture<()>;
 
     /// All other nodes that are up.
     fn others(&self) -> Vec<Arc<str>>;
@@ -37,7 +37,7 @@ pub trait Owners: Send + Sync + 'static {
 /// crates from implementing [`Owners`] for an `Arc` directly.
 pub trait SharedOwners: Send + Sync + 'static {
     fn owner(&self, shard: u16) -> Owner;
-    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()>;
+    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> BoxFuture<()>;
     fn others(&self) -> Vec<Arc<str>>;
 }
 
@@ -46,7 +46,7 @@ impl<T: SharedOwners> Owners for Arc<T> {
         T::owner(self, shard)
     }
 
-    fn changed(&self, shard: u16, from: Owner) -> Wait<()> {
+    fn changed(&self, shard: u16, from: Owner) -> BoxFuture<()> {
         T::changed(self, shard, from)
     }
 
@@ -75,7 +75,13 @@ pub struct Lost;
 /// The transport to other nodes.
 pub trait Peers: Send + Sync + 'static {
     /// Calls a node, with the timeout `within`.
-    fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>>;
+    fn call(
+        &self,
+        node: &str,
+        method: Method,
+        body: Bytes,
+        within: Duration,
+    ) -> BoxFuture<Result<Bytes, Lost>>;
 
     /// Opens a stream of messages from a node. The stream lasts until that node closes it, or until the
     /// connection is lost.

@@ -13,7 +13,7 @@ use holdfast_conversation::session::event::{
 };
 use holdfast_conversation::session::input::BotAct;
 use holdfast_conversation::session::outbound::OutboundRequest;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 
 use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 
@@ -21,20 +21,20 @@ use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 pub trait OutboundPort: Send + Sync + 'static {
     /// Downloads an attachment, with retries, and sends the session `Act::AttachmentStored` or
     /// `Act::AttachmentFailed`. A port without channels leaves it pending.
-    fn download(&self, _download: Download) -> Pending<()> {
+    fn download(&self, _download: Download) -> BoxFuture<()> {
         Box::pin(std::future::pending())
     }
 
     /// Sends a request and returns its outcome.
-    fn ask(&self, request: Request) -> Pending<Answer>;
+    fn ask(&self, request: Request) -> BoxFuture<Answer>;
 
     /// Sends a started action, with the retries that its effect allows. Returns the outcome and the result.
-    fn run_action(&self, _call: ActionCall) -> Pending<(CallOutcome, String)> {
+    fn run_action(&self, _call: ActionCall) -> BoxFuture<(CallOutcome, String)> {
         Box::pin(std::future::ready((CallOutcome::NotSent, String::new())))
     }
 
     /// Makes one attempt for a delivery target, without retries. By default there is no such destination.
-    fn deliver(&self, _attempt: Attempt) -> Pending<Outcome> {
+    fn deliver(&self, _attempt: Attempt) -> BoxFuture<Outcome> {
         Box::pin(std::future::ready(Outcome::failed(DeliveryReason::Unconfigured)))
     }
 
@@ -42,12 +42,12 @@ pub trait OutboundPort: Send + Sync + 'static {
     fn unsubscribed(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
 
     /// Notes outside the store that the channel event `id` has unsent the message `of`.
-    fn unsent(&self, _session: SessionId, _channel: &str, _id: &MessageId, _of: &MessageId) -> Pending<()> {
+    fn unsent(&self, _session: SessionId, _channel: &str, _id: &MessageId, _of: &MessageId) -> BoxFuture<()> {
         Box::pin(std::future::ready(()))
     }
 
     /// Shows a customer on a channel that somebody is typing, if that is possible at once.
-    fn typing(&self, _indicator: TypingIndicator) -> Pending<()> {
+    fn typing(&self, _indicator: TypingIndicator) -> BoxFuture<()> {
         Box::pin(std::future::ready(()))
     }
 }
@@ -57,7 +57,7 @@ pub trait OutboundPort: Send + Sync + 'static {
 pub struct NoOutbound;
 
 impl OutboundPort for NoOutbound {
-    fn ask(&self, _: Request) -> Pending<Answer> {
+    fn ask(&self, _: Request) -> BoxFuture<Answer> {
         Box::pin(std::future::ready(Answer::Refused))
     }
 }

@@ -7,7 +7,7 @@ pub use holdfast_ownership::View;
 use holdfast_ownership::{Answer, Command};
 use holdfast_store::runtime::watch;
 
-use crate::api::Wait;
+use crate::api::BoxFuture;
 
 /// The outcome of a proposal is unknown. Proposals are idempotent, so a retry is safe.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -24,7 +24,7 @@ pub trait OwnershipLog: Send + Sync + 'static {
 
     /// Proposes a change. If the command is rejected, the map stays unchanged, and the rejection is returned
     /// as an `Answer`, not as an error.
-    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>>;
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>>;
 
     /// Whether this node has lost contact with the Raft quorum. Such a node cannot commit proposals. Defaults
     /// to `false`.

@@ -9,7 +9,7 @@ use holdfast_base::types::{AgentId, SessionId, WorkbinId};
 use super::background::MaintenanceJob;
 use super::backlog::UnitBacklog;
 use super::overview::{Overview, SessionFilter};
-use super::{Principal, RecordPage, RecordQuery, RequestError, Wait};
+use super::{BoxFuture, Principal, RecordPage, RecordQuery, RequestError};
 
 /// The most follow-ups of one unit that are counted.
 pub const FOLLOW_UPS_COUNTED: u32 = 10_000;
@@ -67,7 +67,7 @@ pub trait ParkingLists {
         workbin: WorkbinId,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>>;
+    ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// The same for several workbins together. A page may be short although another follows.
     fn workbins(
@@ -75,7 +75,7 @@ pub trait ParkingLists {
         workbins: Vec<WorkbinId>,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>>;
+    ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// An agent's open inbox conversations and mentions, and what else is in `workbin`.
     fn agent_list(
@@ -84,7 +84,7 @@ pub trait ParkingLists {
         workbin: Option<WorkbinId>,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>>;
+    ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// The selected conversations of a list, oldest first. A page may be short although another follows.
     fn unit_list(
@@ -92,13 +92,13 @@ pub trait ParkingLists {
         list: UnitList,
         selection: Selection,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>>;
+    ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// The counts of a list, which may be some seconds old.
-    fn unit_counts(&self, list: UnitList, unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>>;
+    fn unit_counts(&self, list: UnitList, unit: String) -> BoxFuture<Result<Arc<ListCounts>, RequestError>>;
 
     /// The customers who wait in a unit's lists. The result may be some minutes old if the lists are long.
-    fn backlog(&self, unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>>;
+    fn backlog(&self, unit: String) -> BoxFuture<Result<Arc<UnitBacklog>, RequestError>>;
 
     /// The counts that this node has read last, if any. It starts a new read in the background.
     fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>>;
@@ -110,29 +110,32 @@ pub trait ParkingLists {
     fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>>;
 
     /// Whether that job has done so.
-    fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>>;
+    fn has_parked_lists(&self) -> BoxFuture<Result<bool, RequestError>>;
 
     /// A page of at most 50 records in few consecutive reads. It may be short although another follows.
-    fn short_record_page(&self, who: Principal, query: RecordQuery)
-    -> Wait<Result<RecordPage, RequestError>>;
+    fn short_record_page(
+        &self,
+        who: Principal,
+        query: RecordQuery,
+    ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// The selected open conversations, from the memory of all nodes. A waiting one is never dormant.
-    fn live_sessions(&self, filter: SessionFilter) -> Wait<Overview>;
+    fn live_sessions(&self, filter: SessionFilter) -> BoxFuture<Overview>;
 
     /// The workbins that a unit had in an earlier configuration and may no longer have.
-    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>>;
+    fn former_workbins(&self) -> BoxFuture<Result<BTreeSet<WorkbinId>, RequestError>>;
 
     /// The conversations of the thread that begins with `first`, oldest first.
-    fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
+    fn thread(&self, first: SessionId, paging: Paging) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// The id that the conversation after this one in its thread has, or would have; `None` without follow-ups.
     fn successor(&self, session: SessionId) -> Option<SessionId>;
 
     /// The conversations of these units that need a follow-up, oldest first.
-    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
+    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// Their number, which may be a few seconds old.
-    fn follow_up_count(&self, units: Vec<String>) -> Wait<Result<u32, RequestError>>;
+    fn follow_up_count(&self, units: Vec<String>) -> BoxFuture<Result<u32, RequestError>>;
 
     /// The number that this node has read last, if any. It starts a new read in the background.
     fn latest_follow_up_count(&self, units: &[String]) -> Option<u32>;

@@ -11,7 +11,7 @@ use holdfast_store::store::contacts::{ContactReader, Hasher};
 use holdfast_store::store::rows::{ReadError, Rows};
 
 use super::threads::following;
-use crate::api::{RequestError, Wait};
+use crate::api::{BoxFuture, RequestError};
 
 /// The most conversations that one call returns.
 pub const RELATED_MAX: usize = 10_000;
@@ -82,7 +82,8 @@ type Result<T> = std::result::Result<T, RelatedError>;
 
 /// Returns a better head than the stored one, which may be late or a stub without links. The flag is set if a
 /// link names the conversation, and not if its id is only the next one of a thread.
-pub type Refresh = Arc<dyn Fn(SessionId, Option<Head>, bool) -> Wait<Result<Option<Head>>> + Send + Sync>;
+pub type Refresh =
+    Arc<dyn Fn(SessionId, Option<Head>, bool) -> BoxFuture<Result<Option<Head>>> + Send + Sync>;
 
 /// Reads related conversations. It checks no access rights.
 pub struct Relations {

@@ -18,7 +18,7 @@ use holdfast_store::store::rows::{Mutation, ReadError, Rows, Slice, Table};
 use super::workbins::BAD_CURSOR;
 use crate::api::parking::Paging;
 use crate::api::request::{FirstMessage, Request, Response};
-use crate::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
+use crate::api::{BoxFuture, Principal, Receipt, RecordPage, RequestError, Summary};
 
 /// The most closed or erased conversations that one request skips.
 const SKIPPED_MAX: usize = 256;
@@ -111,7 +111,7 @@ struct Customer {
     is_removed: bool,
 }
 
-impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reopener<S> {
+impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> Reopener<S> {
     /// Returns the thread's open conversation, and creates it if the last one is closed.
     ///
     /// # Errors

@@ -20,7 +20,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 pub use order::CheckPace;
 
 use holdfast_store::runtime::{Runtime, mpsc, watch};
-use holdfast_store::store::rows::{FenceKey, FenceState, Pending, ReadError, Rows};
+use holdfast_store::store::rows::{BoxFuture, FenceKey, FenceState, ReadError, Rows};
 
 use self::order::{CheckOrder, Next};
 
@@ -47,7 +47,7 @@ struct Numbers {
 }
 
 /// A check in flight. It yields its number, start time and result.
-type CheckInFlight = Pending<(u64, u64, Result<FenceState, ReadError>)>;
+type CheckInFlight = BoxFuture<(u64, u64, Result<FenceState, ReadError>)>;
 
 /// The task that sends the checks.
 struct FenceTask {
@@ -60,7 +60,7 @@ struct FenceTask {
     clean: watch::Sender<u64>,
     fenced: Arc<watch::Sender<bool>>,
     flights: FuturesUnordered<CheckInFlight>,
-    sleep: Option<(u64, Pending<()>)>,
+    sleep: Option<(u64, BoxFuture<()>)>,
 }
 
 impl FenceChecks {
@@ -129,7 +129,7 @@ impl FenceChecks {
     }
 
     /// Completes after a clean fence check that begins now. Never completes if the incarnation is fenced.
-    pub fn confirm(&self) -> Pending<()> {
+    pub fn confirm(&self) -> BoxFuture<()> {
         if self.now() == Some(FenceState::Clean) {
             return Box::pin(std::future::ready(()));
         }

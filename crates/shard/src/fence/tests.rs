@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::FutureExt;
 use holdfast_store::runtime::{Real, Runtime, mpsc, oneshot};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -120,15 +120,15 @@ impl Rows for Gate {
         None
     }
 
-    fn write(&self, _: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, _: Batch) -> BoxFuture<Result<(), WriteError>> {
         unreachable!("the fence task never writes")
     }
 
-    fn read(&self, _: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, _: Slice) -> BoxFuture<Result<Page, ReadError>> {
         unreachable!("the fence task reads only fences")
     }
 
-    fn check_fence(&self, _: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, _: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let (answer, answered) = oneshot::channel();
         let asks = self.0.clone();
         Box::pin(async move {
@@ -137,7 +137,7 @@ impl Rows for Gate {
         })
     }
 
-    fn fence(&self, _: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, _: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         unreachable!("the fence task never stores a fence")
     }
 
@@ -147,7 +147,7 @@ impl Rows for Gate {
         _: (Bytes, Bytes),
         _: Option<Bytes>,
         _: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         unreachable!("the fence task never uses compare-and-set")
     }
 }

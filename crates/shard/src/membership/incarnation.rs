@@ -12,7 +12,7 @@ use futures_util::FutureExt as _;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_base::limits;
 use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Method, Peers};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::api::place;
@@ -97,7 +97,7 @@ pub(super) struct RunningIncarnation {
     working: BTreeMap<Shard, Epoch>,
     /// The shards that are being released.
     leaving: BTreeMap<Shard, Epoch>,
-    jobs: FuturesUnordered<Wait<Done>>,
+    jobs: FuturesUnordered<BoxFuture<Done>>,
     draining: Option<Drain>,
     /// Whether this incarnation was drained by an operator, or because it is slow.
     is_drained: bool,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_ownership::{Holding, Incarnation, Shard, State};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use parking_lot::RwLock;
@@ -90,7 +90,7 @@ impl SharedOwners for MapOwners {
         }
     }
 
-    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()> {
+    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> BoxFuture<()> {
         let owners = self.clone();
         let notifier = self.notifier(shard);
         Box::pin(async move {

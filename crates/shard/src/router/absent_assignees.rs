@@ -13,7 +13,7 @@ use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::parking::Paging;
-use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_shard_api::history::list_rows::List;
 
 use crate::services::NodeServices;
@@ -24,7 +24,7 @@ const RETRY_AFTER: Duration = Duration::from_secs(5);
 pub(super) struct AbsentAssignees(pub(super) Arc<NodeServices>);
 
 impl MaintenanceJob for AbsentAssignees {
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let services = self.0.clone();
         Box::pin(async move {
             let mut before = services.centers.current();

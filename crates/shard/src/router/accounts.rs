@@ -7,14 +7,14 @@ use holdfast_base::limits;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::{Binding, Revocation};
 use holdfast_shard_api::api::access::Accounts;
-use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_shard_api::config::accounts::{bindings, revocations};
 use holdfast_shard_api::config::{absences, passwords};
 
 use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;
 
-fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> Wait<Result<(), RequestError>> {
+fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> BoxFuture<Result<(), RequestError>> {
     let rows = node.rows.clone();
     let access = node.access.clone();
     Box::pin(async move {
@@ -23,7 +23,7 @@ fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> Wait<Result<(), Req
 }
 
 for_node_routers!(impl Accounts for Router {
-    fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>> {
+    fn revoke(&self, revocation: Revocation) -> BoxFuture<Result<(), RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
             let now = node.runtime.patient();
@@ -35,20 +35,20 @@ for_node_routers!(impl Accounts for Router {
         })
     }
 
-    fn refresh_revocations(&self) -> Wait<Result<(), RequestError>> {
+    fn refresh_revocations(&self) -> BoxFuture<Result<(), RequestError>> {
         refresh(self.services(), None)
     }
 
-    fn refresh_revocations_of(&self, agent: &AgentId) -> Wait<Result<(), RequestError>> {
+    fn refresh_revocations_of(&self, agent: &AgentId) -> BoxFuture<Result<(), RequestError>> {
         refresh(self.services(), Some(vec![revocations::bucket_of(agent)]))
     }
 
-    fn binding(&self, agent: AgentId) -> Wait<Result<Option<Binding>, RequestError>> {
+    fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<Binding>, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move { bindings::get(&*rows, &agent).await })
     }
 
-    fn bound_account(&self, binding: Binding) -> Wait<Result<Option<AgentId>, RequestError>> {
+    fn bound_account(&self, binding: Binding) -> BoxFuture<Result<Option<AgentId>, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move { bindings::account(&*rows, &binding).await })
     }
@@ -58,12 +58,17 @@ for_node_routers!(impl Accounts for Router {
         agent: AgentId,
         old: Option<Binding>,
         new: Option<Binding>,
-    ) -> Wait<Result<bool, RequestError>> {
+    ) -> BoxFuture<Result<bool, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move { bindings::replace(&*rows, &agent, old.as_ref(), new.as_ref()).await })
     }
 
-    fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>> {
+    fn change_password(
+        &self,
+        agent: AgentId,
+        old: String,
+        new: String,
+    ) -> BoxFuture<Result<bool, RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
             let change =
@@ -78,7 +83,7 @@ for_node_routers!(impl Accounts for Router {
         })
     }
 
-    fn set_away_until(&self, agent: AgentId, until: Option<String>) -> Wait<Result<(), RequestError>> {
+    fn set_away_until(&self, agent: AgentId, until: Option<String>) -> BoxFuture<Result<(), RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
             let set = Box::pin(absences::set(&*node.rows, &node.centers, &agent, until));

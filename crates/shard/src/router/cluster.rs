@@ -10,7 +10,7 @@ use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::nodes::Owner;
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError, SessionRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal, RequestError, SessionRouter};
 
 use super::owner_search::OwnerSearch;
 use super::staff::{NodeRouter, Sender};
@@ -35,7 +35,7 @@ pub trait CenterSource: Send + Sync + 'static {
     }
 
     /// Implements [`SessionRouter::renewed`].
-    fn renewed(&self, _known: u64) -> Wait<()> {
+    fn renewed(&self, _known: u64) -> BoxFuture<()> {
         Box::pin(std::future::pending())
     }
 }
@@ -53,7 +53,7 @@ impl CenterSource for NodeServices {
         Some(&self.access)
     }
 
-    fn renewed(&self, known: u64) -> Wait<()> {
+    fn renewed(&self, known: u64) -> BoxFuture<()> {
         Box::pin(self.centers.renewed(known))
     }
 }
@@ -79,7 +79,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         self.behind.center()
     }
 
-    fn renewed(&self, known: u64) -> Wait<()> {
+    fn renewed(&self, known: u64) -> BoxFuture<()> {
         self.behind.renewed(known)
     }
 
@@ -87,7 +87,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         self.behind.access()
     }
 
-    fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         if matches!(request, Request::Reopen { .. } | Request::Continue { .. })
             && let Some(services) = self.behind.node()
         {
@@ -116,7 +116,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         session: SessionId,
         from: Seq,
         to: Mailbox,
-    ) -> Wait<Result<Seq, RequestError>> {
+    ) -> BoxFuture<Result<Seq, RequestError>> {
         self.streams.get(&who, Target::Session(session), &to).attach(from)
     }
 
@@ -143,7 +143,12 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         Arc::new(move |request| search.send(request))
     }
 
-    fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
+    fn attach_device(
+        &self,
+        agent: AgentId,
+        device: String,
+        to: Mailbox,
+    ) -> BoxFuture<Result<(), RequestError>> {
         let who = Principal::of(holdfast_conversation::session::event::Actor::System);
         let attached = self.streams.get(&who, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })

@@ -15,7 +15,7 @@ use holdfast_shard_api::api::messages::{
     ErasureOrder, PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
 };
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{Mailbox, Principal, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError};
 use holdfast_store::runtime::oneshot;
 
 use crate::services::local::{LocalShards, Unsent};
@@ -31,7 +31,7 @@ pub enum Missed {
 }
 
 /// The result of a call.
-pub type Called<T> = Wait<Result<T, Missed>>;
+pub type Called<T> = BoxFuture<Result<T, Missed>>;
 
 /// Makes calls to this node's workers.
 #[derive(Clone)]

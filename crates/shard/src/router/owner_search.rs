@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_shard_api::wire::{Answer, PeerError};
 use holdfast_store::runtime::Runtime;
 
@@ -45,7 +45,7 @@ impl OwnerSearch {
 
     /// Sends a request to the shard's owner. If the owner fails, retries at the next one with the same ids,
     /// until there is a response or the deadline passes.
-    pub(super) fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+    pub(super) fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         let search = self.clone();
         let deadline = self.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
         Box::pin(async move {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::WorkbinId;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_store::store::rows::ReadError;
@@ -19,7 +19,7 @@ const RETRY_AFTER: Duration = Duration::from_secs(30);
 pub(super) struct ParkedCopy(pub(super) Arc<NodeServices>);
 
 impl MaintenanceJob for ParkedCopy {
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let job = self.clone();
         Box::pin(async move {
             while let Err(error) = job.copy().await {

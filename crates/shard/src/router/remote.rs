@@ -12,7 +12,7 @@ use holdfast_base::types::{AgentId, SessionId};
 use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{RequestError, Wait, place};
+use holdfast_shard_api::api::{BoxFuture, RequestError, place};
 use holdfast_shard_api::wire::{Answer, PeerError, PeerNote};
 use holdfast_store::runtime::{Runtime, oneshot};
 use parking_lot::Mutex;
@@ -95,7 +95,7 @@ impl RemoteShards for PeerShards {
         }
     }
 
-    fn call(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+    fn call(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         let shard = request.shard(self.shards);
         let owner = self.owners.owner(shard);
         let Owner::There(node, _) = &owner else {
@@ -154,7 +154,7 @@ mod tests {
     struct Delayed(Arc<Clock>, Arc<Mutex<Vec<u32>>>);
 
     impl Peers for Delayed {
-        fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+        fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
             let clock = self.0.clone();
             let arrived = self.1.clone();
             Box::pin(async move {
@@ -178,7 +178,7 @@ mod tests {
             Owner::There("b".into(), 1)
         }
 
-        fn changed(&self, _: u16, _: Owner) -> Wait<()> {
+        fn changed(&self, _: u16, _: Owner) -> BoxFuture<()> {
             Box::pin(std::future::pending())
         }
 

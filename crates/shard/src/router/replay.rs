@@ -10,7 +10,7 @@ use holdfast_shard_api::api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent,
 };
 use holdfast_shard_api::api::messaging::replay::{Replayed, WebhookReplay};
-use holdfast_shard_api::api::{EventPage, Principal, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, EventPage, Principal, RequestError};
 use holdfast_shard_api::history::records;
 use holdfast_store::store::rows::Batch;
 
@@ -26,7 +26,7 @@ for_node_routers!(impl WebhookReplay for Router {
         name: String,
         head: Head,
         from: Seq,
-    ) -> Wait<Result<Replayed, RequestError>> {
+    ) -> BoxFuture<Result<Replayed, RequestError>> {
         Box::pin(async move {
             let services = self.services();
             let mut page = read(&*self, head.id, Seq(from.0.saturating_sub(1))).await?;
@@ -46,7 +46,11 @@ for_node_routers!(impl WebhookReplay for Router {
     }
 });
 
-fn read(router: &impl NodeRouter, session: SessionId, after: Seq) -> Wait<Result<EventPage, RequestError>> {
+fn read(
+    router: &impl NodeRouter,
+    session: SessionId,
+    after: Seq,
+) -> BoxFuture<Result<EventPage, RequestError>> {
     let system = Principal::of(Actor::System);
     router.page(system, session, after, limits::PAGE_EVENTS)
 }

@@ -17,7 +17,7 @@ use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Timeout};
 use holdfast_shard_api::api::overview::SessionFilter;
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{Delivery, Mailbox, Receipt, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Receipt, RequestError};
 use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
@@ -73,7 +73,7 @@ impl PeerServer {
     }
 
     /// Handles one call from another node or an edge.
-    pub fn call(&self, from: &str, method: Method, body: Bytes) -> Wait<Result<Bytes, Lost>> {
+    pub fn call(&self, from: &str, method: Method, body: Bytes) -> BoxFuture<Result<Bytes, Lost>> {
         let serve = self.clone();
         let from = Arc::<str>::from(from);
         Box::pin(async move {

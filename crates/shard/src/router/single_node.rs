@@ -11,7 +11,7 @@ use holdfast_conversation::session::input::ActRequest;
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError, SessionRouter};
 use holdfast_store::runtime::Runtime;
 
 use crate::router::local_calls::{Called, LocalCalls, Missed};
@@ -34,12 +34,15 @@ impl SingleNodeRouter {
     }
 
     /// Waits for a response. Fails with `RequestError::Unknown` if the deadline passes first.
-    fn answer<T: Send + 'static>(&self, called: Called<T>) -> Wait<Result<T, RequestError>> {
+    fn answer<T: Send + 'static>(&self, called: Called<T>) -> BoxFuture<Result<T, RequestError>> {
         answer(&self.services.runtime, called)
     }
 }
 
-fn answer<T: Send + 'static>(runtime: &Arc<dyn Runtime>, called: Called<T>) -> Wait<Result<T, RequestError>> {
+fn answer<T: Send + 'static>(
+    runtime: &Arc<dyn Runtime>,
+    called: Called<T>,
+) -> BoxFuture<Result<T, RequestError>> {
     let deadline = runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
     Box::pin(async move {
         match select(called, deadline).await {
@@ -56,7 +59,7 @@ impl SessionRouter for SingleNodeRouter {
         self.services.centers.current()
     }
 
-    fn renewed(&self, known: u64) -> Wait<()> {
+    fn renewed(&self, known: u64) -> BoxFuture<()> {
         Box::pin(self.services.centers.renewed(known))
     }
 
@@ -64,7 +67,7 @@ impl SessionRouter for SingleNodeRouter {
         Some(&self.services.access)
     }
 
-    fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         if matches!(request, Request::Reopen { .. } | Request::Continue { .. }) {
             let runtime = self.services.runtime.clone();
             let local = self.local.clone();
@@ -95,7 +98,7 @@ impl SessionRouter for SingleNodeRouter {
         session: SessionId,
         from: Seq,
         to: Mailbox,
-    ) -> Wait<Result<Seq, RequestError>> {
+    ) -> BoxFuture<Result<Seq, RequestError>> {
         self.answer(self.local.attach(who, session, from, to))
     }
 
@@ -115,7 +118,12 @@ impl NodeRouter for SingleNodeRouter {
         Arc::new(move |request| answer(&runtime, local.send(request)))
     }
 
-    fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
+    fn attach_device(
+        &self,
+        agent: AgentId,
+        device: String,
+        to: Mailbox,
+    ) -> BoxFuture<Result<(), RequestError>> {
         self.answer(self.local.attach_agent(&agent, device, to))
     }
 

@@ -17,8 +17,8 @@ use holdfast_shard_api::api::parking::{ListCounts, Paging, ParkingLists, Selecti
 use holdfast_shard_api::api::queues::QueueStatus;
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{
-    ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
-    StaffRouter, Wait,
+    ApplyError, BoxFuture, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError,
+    SessionRouter, StaffRouter,
 };
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::{guard, versions};
@@ -34,7 +34,7 @@ use super::{OwnerSearch, other_overviews};
 use crate::services::NodeServices;
 
 /// Sends a request to the node that owns the request's shard.
-pub type Sender = Arc<dyn Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync>;
+pub type Sender = Arc<dyn Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync>;
 
 /// A router that provides the `NodeServices` for the staff operations.
 pub trait NodeRouter: SessionRouter {
@@ -46,7 +46,12 @@ pub trait NodeRouter: SessionRouter {
     fn sender(&self) -> Sender;
 
     /// Implements [`StaffRouter::attach_agent`].
-    fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;
+    fn attach_device(
+        &self,
+        agent: AgentId,
+        device: String,
+        to: Mailbox,
+    ) -> BoxFuture<Result<(), RequestError>>;
 
     /// Implements [`StaffRouter::detach_agent`].
     fn detach_device(&self, agent: &AgentId, to: &Mailbox);
@@ -79,7 +84,12 @@ macro_rules! for_node_routers {
 pub(super) use for_node_routers;
 
 for_node_routers!(impl StaffRouter for Router {
-    fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
+    fn attach_agent(
+        &self,
+        agent: AgentId,
+        device: String,
+        to: Mailbox,
+    ) -> BoxFuture<Result<(), RequestError>> {
         self.attach_device(agent, device, to)
     }
 
@@ -87,7 +97,7 @@ for_node_routers!(impl StaffRouter for Router {
         &self,
         agent: AgentId,
         period: (Time, Time),
-    ) -> Wait<Result<Vec<AgentEvent>, RequestError>> {
+    ) -> BoxFuture<Result<Vec<AgentEvent>, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move {
             agent_days::availability(&*rows, &agent, period).await.map_err(|_| RequestError::Unknown)
@@ -98,7 +108,7 @@ for_node_routers!(impl StaffRouter for Router {
         self.detach_device(agent, to);
     }
 
-    fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
+    fn records(&self, who: Principal, query: RecordQuery) -> BoxFuture<Result<RecordPage, RequestError>> {
         self.services().records(who, query)
     }
 
@@ -106,25 +116,29 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().contacts()
     }
 
-    fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>> {
+    fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> BoxFuture<Result<u64, ApplyError>> {
         self.services().apply_center(base, text, by)
     }
 
-    fn check_center(&self, center: Center, source: VersionSource) -> Wait<Result<Vec<String>, RequestError>> {
+    fn check_center(
+        &self,
+        center: Center,
+        source: VersionSource,
+    ) -> BoxFuture<Result<Vec<String>, RequestError>> {
         let rows = self.services().rows.clone();
         let runtime = self.services().runtime.clone();
         let centers = self.services().centers.clone();
         Box::pin(async move { guard::preview((&*rows, &*runtime), &centers, &Arc::new(center), source).await })
     }
 
-    fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>> {
+    fn center_history(&self, below: u64, limit: usize) -> BoxFuture<Result<Vec<VersionInfo>, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(
             async move { versions::history(&*rows, below, limit).await.map_err(|_| RequestError::Unknown) },
         )
     }
 
-    fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {
+    fn center_text(&self, version: Option<u64>) -> BoxFuture<Result<Option<(u64, String)>, RequestError>> {
         self.services().center_text(version)
     }
 
@@ -132,15 +146,15 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().centers.responses()
     }
 
-    fn apply_responses(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
+    fn apply_responses(&self, base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>> {
         self.services().apply_responses(base, text)
     }
 
-    fn responses_text(&self, version: u64) -> Wait<Result<Option<String>, RequestError>> {
+    fn responses_text(&self, version: u64) -> BoxFuture<Result<Option<String>, RequestError>> {
         self.services().responses_text(version)
     }
 
-    fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>> {
+    fn put_person(&self, agent: AgentId, person: Person) -> BoxFuture<Result<(), RequestError>> {
         self.services().put_person(agent, person)
     }
 
@@ -148,7 +162,7 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().centers.is_person(agent)
     }
 
-    fn refresh_center(&self) -> Wait<()> {
+    fn refresh_center(&self) -> BoxFuture<()> {
         self.services().refresh_center()
     }
 
@@ -198,7 +212,7 @@ for_node_routers!(impl ParkingLists for Router {
         workbin: WorkbinId,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let reader = self.services().lists();
         Box::pin(async move { reader.page(&[List::Workbin(workbin)], &units, &paging).await })
     }
@@ -208,7 +222,7 @@ for_node_routers!(impl ParkingLists for Router {
         workbins: Vec<WorkbinId>,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let reader = self.services().lists();
         let lists: Vec<_> = workbins.into_iter().map(List::Workbin).collect();
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
@@ -220,7 +234,7 @@ for_node_routers!(impl ParkingLists for Router {
         workbin: Option<WorkbinId>,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let reader = self.services().lists();
         let lists: Vec<_> = std::iter::once(List::Mine(agent)).chain(workbin.map(List::Workbin)).collect();
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
@@ -231,19 +245,19 @@ for_node_routers!(impl ParkingLists for Router {
         list: UnitList,
         selection: Selection,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let (reader, center) = (self.services().lists(), self.services().centers.current());
         Box::pin(async move { reader.unit_page(&center, (list, &selection), &paging).await })
     }
 
-    fn unit_counts(&self, list: UnitList, unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>> {
+    fn unit_counts(&self, list: UnitList, unit: String) -> BoxFuture<Result<Arc<ListCounts>, RequestError>> {
         let (reader, center) = (self.services().lists(), self.services().centers.current());
         Box::pin(
             async move { reader.unit_counts(&center, list, &unit).await.map_err(|_| RequestError::Unknown) },
         )
     }
 
-    fn backlog(&self, unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>> {
+    fn backlog(&self, unit: String) -> BoxFuture<Result<Arc<UnitBacklog>, RequestError>> {
         let reader = self.services().lists();
         Box::pin(async move { reader.backlog(&unit).await.map_err(|_| RequestError::Unknown) })
     }
@@ -263,7 +277,7 @@ for_node_routers!(impl ParkingLists for Router {
         Some(Arc::new(AbsentAssignees(Arc::new(self.services().clone()))))
     }
 
-    fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>> {
+    fn has_parked_lists(&self) -> BoxFuture<Result<bool, RequestError>> {
         let reader = self.services().lists();
         Box::pin(async move { reader.has_parked_lists().await.map_err(|_| RequestError::Unknown) })
     }
@@ -272,12 +286,12 @@ for_node_routers!(impl ParkingLists for Router {
         &self,
         who: Principal,
         query: RecordQuery,
-    ) -> Wait<Result<RecordPage, RequestError>> {
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let lists = self.services().record_lists(&query);
         Box::pin(async move { lists?.short_page(&who, &query).await.map_err(|_| RequestError::Unknown) })
     }
 
-    fn live_sessions(&self, filter: SessionFilter) -> Wait<Overview> {
+    fn live_sessions(&self, filter: SessionFilter) -> BoxFuture<Overview> {
         let (mut all, cluster) = (self.services().overviews.filtered(&filter), self.cluster());
         Box::pin(async move {
             if let Some(search) = &cluster {
@@ -287,13 +301,13 @@ for_node_routers!(impl ParkingLists for Router {
         })
     }
 
-    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
+    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> BoxFuture<Result<RecordPage, RequestError>> {
         let reader = self.services().lists();
         let lists: Vec<_> = units.iter().cloned().map(List::FollowUps).collect();
         Box::pin(async move { reader.page(&lists, &units, &paging).await })
     }
 
-    fn follow_up_count(&self, units: Vec<String>) -> Wait<Result<u32, RequestError>> {
+    fn follow_up_count(&self, units: Vec<String>) -> BoxFuture<Result<u32, RequestError>> {
         let reader = self.services().lists();
         Box::pin(async move {
             let counts = try_join_all(units.iter().map(|unit| reader.count(unit))).await;
@@ -316,7 +330,7 @@ for_node_routers!(impl ParkingLists for Router {
         Some(threads::successor(&self.services().hasher, session))
     }
 
-    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {
+    fn former_workbins(&self) -> BoxFuture<Result<BTreeSet<WorkbinId>, RequestError>> {
         let (loading, centers) =
             (self.services().load_former(Wanted::AllAgents), self.services().centers.clone());
         Box::pin(async move {
@@ -325,7 +339,7 @@ for_node_routers!(impl ParkingLists for Router {
         })
     }
 
-    fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
+    fn thread(&self, first: SessionId, paging: Paging) -> BoxFuture<Result<RecordPage, RequestError>> {
         let (heads, hasher) = (self.services().contacts(), self.services().hasher.clone());
         let rows = self.services().rows.clone();
         Box::pin(async move { threads::list((&*rows, &heads), &hasher, first, &paging).await })

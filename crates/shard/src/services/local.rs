@@ -16,8 +16,8 @@ use holdfast_shard_api::api::messages::{
     ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession,
 };
 use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{BoxFuture, RequestError, place};
 use holdfast_shard_api::api::{Principal, Receipt};
-use holdfast_shard_api::api::{RequestError, Wait, place};
 use holdfast_store::runtime::{mpsc, oneshot, watch};
 use parking_lot::RwLock;
 
@@ -44,7 +44,7 @@ pub trait RemoteShards: Send + Sync + 'static {
     fn agent(&self, id: &AgentId, what: ToAgent);
 
     /// Sends a request to the owner of its shard, in a single attempt with a deadline.
-    fn call(&self, request: Request) -> Wait<Result<Response, RequestError>>;
+    fn call(&self, request: Request) -> BoxFuture<Result<Response, RequestError>>;
 
     /// Sends to the matchmaker, and returns whether the message was sent.
     fn matchmaker(&self, what: ToMatchmaker) -> bool;
@@ -62,7 +62,7 @@ impl RemoteShards for NoRemoteShards {
 
     fn agent(&self, _: &AgentId, _: ToAgent) {}
 
-    fn call(&self, _: Request) -> Wait<Result<Response, RequestError>> {
+    fn call(&self, _: Request) -> BoxFuture<Result<Response, RequestError>> {
         Box::pin(std::future::ready(Err(RequestError::Closing)))
     }
 
@@ -156,7 +156,7 @@ impl LocalShards {
 
     /// Asks a worker of this node to end its epoch. If the worker's queue is full, waits until the queue has
     /// room.
-    pub fn renew_epoch(&self, shard: u16) -> Wait<()> {
+    pub fn renew_epoch(&self, shard: u16) -> BoxFuture<()> {
         let worker = self.shards[usize::from(shard)].read().clone();
         Box::pin(async move {
             if let Some(worker) = worker {
@@ -187,10 +187,10 @@ impl LocalShards {
 
     /// Sends an identification request to the contact directory on any node, in a single attempt. The caller
     /// retries after an error.
-    pub fn identify(&self, request: Identify) -> Wait<Result<Identification, DirectoryError>> {
+    pub fn identify(&self, request: Identify) -> BoxFuture<Result<Identification, DirectoryError>> {
         let (reply, answer) = oneshot::channel();
         let request = ToDirectory { request: ContactRequest::Identify(request), reply };
-        let outcome: Wait<Result<Outcome, RequestError>> = match self.directory(request) {
+        let outcome: BoxFuture<Result<Outcome, RequestError>> = match self.directory(request) {
             Ok(()) => Box::pin(async move { answer.await.unwrap_or(Err(RequestError::Unknown)) }),
             Err(Unsent::Full(_)) => {
                 holdfast_store::metrics::shed("shard_queue");
@@ -249,7 +249,11 @@ impl LocalShards {
 
     /// Sends a server-generated act to a session on any node, in a single attempt. The caller retries after
     /// an error.
-    pub fn ask_session(&self, session: SessionId, ask: ActRequest) -> Wait<Result<Receipt, RequestError>> {
+    pub fn ask_session(
+        &self,
+        session: SessionId,
+        ask: ActRequest,
+    ) -> BoxFuture<Result<Receipt, RequestError>> {
         let who = Principal::of(ask.by.clone());
         let (reply, receipt) = oneshot::channel();
         match self.session(session, ToSession::Act(who.clone(), ask.clone(), Reply::Once(reply))) {

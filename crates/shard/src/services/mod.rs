@@ -22,7 +22,7 @@ use holdfast_shard_api::api::outbound::OutboundPort;
 use holdfast_shard_api::api::overview::Overviews;
 use holdfast_shard_api::api::queues::QueueStats;
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{ApplyError, Principal, RecordPage, RecordQuery, RequestError, Wait};
+use holdfast_shard_api::api::{ApplyError, BoxFuture, Principal, RecordPage, RecordQuery, RequestError};
 use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::levels::Levels;
@@ -108,7 +108,7 @@ impl NodeServices {
     }
 
     /// Lists records. Any node can serve this request, because the records are read from the store.
-    pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
+    pub fn records(&self, who: Principal, query: RecordQuery) -> BoxFuture<Result<RecordPage, RequestError>> {
         let lists = self.record_lists(&query);
         Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
     }
@@ -169,8 +169,8 @@ impl NodeServices {
     pub(crate) fn follow_closed(
         &self,
         request: Request,
-        send: impl Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync + 'static,
-    ) -> Wait<Result<Response, RequestError>> {
+        send: impl Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync + 'static,
+    ) -> BoxFuture<Result<Response, RequestError>> {
         if let Request::Reopen { session, party } = request {
             return self.reopen((session, party), send);
         }
@@ -188,8 +188,8 @@ impl NodeServices {
     pub fn reopen(
         &self,
         (session, party): (SessionId, PartyId),
-        send: impl Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync + 'static,
-    ) -> Wait<Result<Response, RequestError>> {
+        send: impl Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync + 'static,
+    ) -> BoxFuture<Result<Response, RequestError>> {
         let center = self.centers.current();
         let hasher = self.hasher.clone();
         let now = self.runtime.now();
@@ -197,7 +197,12 @@ impl NodeServices {
     }
 
     /// Stores a new version of the configuration.
-    pub fn apply_center(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>> {
+    pub fn apply_center(
+        &self,
+        base: u64,
+        text: String,
+        by: Provenance,
+    ) -> BoxFuture<Result<u64, ApplyError>> {
         let rows = self.rows.clone();
         let centers = self.centers.clone();
         let levels = self.levels.clone();
@@ -209,7 +214,7 @@ impl NodeServices {
     }
 
     /// Reads earlier versions of the configuration until it finds a version that contains `wanted`.
-    pub fn load_former(&self, wanted: Wanted) -> Wait<Result<(), ReadError>> {
+    pub fn load_former(&self, wanted: Wanted) -> BoxFuture<Result<(), ReadError>> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let centers = self.centers.clone();
@@ -217,20 +222,20 @@ impl NodeServices {
     }
 
     /// Stores a new version of the standard responses.
-    pub fn apply_responses(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
+    pub fn apply_responses(&self, base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>> {
         let rows = self.rows.clone();
         let centers = self.centers.clone();
         Box::pin(async move { responses::apply(&*rows, &centers, base, text).await })
     }
 
     /// The text of a version of the standard responses.
-    pub fn responses_text(&self, version: u64) -> Wait<Result<Option<String>, RequestError>> {
+    pub fn responses_text(&self, version: u64) -> BoxFuture<Result<Option<String>, RequestError>> {
         let rows = self.rows.clone();
         Box::pin(async move { responses::text(&*rows, version).await.map_err(|_| RequestError::Unknown) })
     }
 
     /// Stores the account of a user who signed in through an identity provider.
-    pub fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>> {
+    pub fn put_person(&self, agent: AgentId, person: Person) -> BoxFuture<Result<(), RequestError>> {
         let rows = self.rows.clone();
         let centers = self.centers.clone();
         let access = self.access.clone();
@@ -243,7 +248,7 @@ impl NodeServices {
 
     /// Reloads the configuration, accounts and standard responses. Another node may just have changed any of
     /// them.
-    pub fn refresh_center(&self) -> Wait<()> {
+    pub fn refresh_center(&self) -> BoxFuture<()> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let centers = self.centers.clone();
@@ -255,7 +260,10 @@ impl NodeServices {
     }
 
     /// The text of a configuration version; `None` selects the active version.
-    pub fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {
+    pub fn center_text(
+        &self,
+        version: Option<u64>,
+    ) -> BoxFuture<Result<Option<(u64, String)>, RequestError>> {
         let rows = self.rows.clone();
         let current = self.centers.current();
         let (version, level) = (version.unwrap_or(current.version), current.level);

@@ -11,7 +11,7 @@ use std::time::Duration;
 use futures_util::future::OptionFuture;
 use holdfast_base::limits;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -113,7 +113,7 @@ impl RecoveryQueue {
         }
     }
 
-    fn deferral(&self) -> OptionFuture<Pending<()>> {
+    fn deferral(&self) -> OptionFuture<BoxFuture<()>> {
         let left = self.deferred_until.load(Ordering::Relaxed).saturating_sub(self.runtime.monotonic());
         (left > 0).then(|| self.runtime.sleep(Duration::from_nanos(left))).into()
     }

@@ -9,7 +9,7 @@ use holdfast_base::types::{Audience, MessageId};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Owners, Peers};
-use holdfast_shard_api::api::{Delivery, Mailbox, RequestError, SessionRouter as _, Wait};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, RequestError, SessionRouter as _};
 
 use super::harness::{Clock, customer, live, session};
 use crate::router::{CenterSource, ClusterRouter, OwnerSearch};
@@ -23,7 +23,7 @@ impl Owners for Alone {
         Owner::Here(1)
     }
 
-    fn changed(&self, _: u16, _: Owner) -> Wait<()> {
+    fn changed(&self, _: u16, _: Owner) -> BoxFuture<()> {
         Box::pin(std::future::pending())
     }
 
@@ -33,7 +33,7 @@ impl Owners for Alone {
 }
 
 impl Peers for Alone {
-    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
         Box::pin(std::future::ready(Err(Lost)))
     }
 

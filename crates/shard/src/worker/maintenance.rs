@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::select;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::journal::Epoch;
@@ -92,7 +92,7 @@ struct EpochLease {
 }
 
 impl Lease for EpochLease {
-    fn stamp(&self) -> Wait<i64> {
+    fn stamp(&self) -> BoxFuture<i64> {
         let mut stamps = self.stamps.lock();
         if !stamps.nearly_used_up() {
             return Box::pin(std::future::ready(stamps.draw()));
@@ -101,7 +101,7 @@ impl Lease for EpochLease {
         Box::pin(renewal.then(|()| std::future::pending()))
     }
 
-    fn confirm(&self) -> Wait<()> {
+    fn confirm(&self) -> BoxFuture<()> {
         self.shared.fence_checks.confirm()
     }
 }

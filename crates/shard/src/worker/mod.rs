@@ -51,7 +51,7 @@ use holdfast_store::runtime::{Steady, mpsc, oneshot};
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::journal::lists::{ActiveList, ListClock};
 use holdfast_store::store::reading::Active;
-use holdfast_store::store::rows::{Batch, Mutation, Pending, ReadError, WriteError};
+use holdfast_store::store::rows::{Batch, BoxFuture, Mutation, ReadError, WriteError};
 
 use self::journal::{JournalState, Journals, PendingInput};
 use self::publish::Replaced;
@@ -181,9 +181,9 @@ pub struct Worker {
     center: Arc<Center>,
     inbox: mpsc::Receiver<Msg>,
 
-    waits: FuturesUnordered<Pending<Completion>>,
+    waits: FuturesUnordered<BoxFuture<Completion>>,
     timers: BTreeSet<(Time, Key)>,
-    sleep: Option<(Time, Pending<()>)>,
+    sleep: Option<(Time, BoxFuture<()>)>,
     stamps: ListClock,
     tickets: u64,
     /// Journals in which something may be publishable.

@@ -12,7 +12,7 @@ use holdfast_shard_api::api::messages::Msg;
 use holdfast_shard_api::api::place;
 use holdfast_store::runtime::{mpsc, oneshot};
 use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
 
 use crate::directory::Directory;
@@ -108,7 +108,7 @@ impl ShardWorkers {
 
     /// A future that runs the contact directory and the maintenance jobs if `shard` hosts them. It never
     /// completes.
-    fn directory(&self, shard: u16, epoch: Epoch) -> Pending<Infallible> {
+    fn directory(&self, shard: u16, epoch: Epoch) -> BoxFuture<Infallible> {
         let WorkerServices { services, fence_checks } = &self.shared;
         if shard != place::shard_of_directory(services.local_shards.count()) {
             return Box::pin(std::future::pending());

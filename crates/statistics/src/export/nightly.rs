@@ -12,7 +12,7 @@ use holdfast_reports::Day;
 use holdfast_reports::encoding::{DecodeError, Reader, put_integer};
 use holdfast_reports::local::{PERIOD_DAYS_MAX, Period, Zone};
 use holdfast_reports::table::{Format, TableWriter};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
 use holdfast_store::metrics;
 use holdfast_store::store::rows::Batch;
@@ -43,13 +43,13 @@ pub trait Location: Send + Sync + 'static {
     fn name(&self) -> &str;
 
     /// Creates or replaces a file atomically.
-    fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>>;
+    fn put(&self, path: &str, content: Vec<u8>) -> BoxFuture<Result<(), String>>;
 
     /// The names of the files in a folder, which need not exist.
-    fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>>;
+    fn list(&self, folder: &str) -> BoxFuture<Result<Vec<String>, String>>;
 
     /// Deletes a file, if it exists.
-    fn delete(&self, path: &str) -> Wait<Result<(), String>>;
+    fn delete(&self, path: &str) -> BoxFuture<Result<(), String>>;
 }
 
 /// The job that writes the nightly export.
@@ -80,7 +80,7 @@ impl Drop for Running {
 }
 
 impl MaintenanceJob for NightlyExport {
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let job = self.clone();
         Box::pin(async move {
             let _running = Running;

@@ -9,7 +9,7 @@ use futures_util::{StreamExt, stream};
 use holdfast_reports::{Day, Quarter};
 use holdfast_shard_api::api::background::Lease;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::{Batch, Mutation, Pending, Rows, WriteRejection};
+use holdfast_store::store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
 
 use super::derive::Update;
 use super::finalize::Waiting;
@@ -39,7 +39,7 @@ impl Backoff {
     }
 
     /// Only a failure that has lasted for some seconds is logged.
-    pub fn pause(&mut self, runtime: &dyn Runtime, error: impl Display) -> Pending<()> {
+    pub fn pause(&mut self, runtime: &dyn Runtime, error: impl Display) -> BoxFuture<()> {
         let pause = self.0;
         if pause == LONGEST_PAUSE {
             tracing::warn!(%error, "statistics are delayed; retrying");

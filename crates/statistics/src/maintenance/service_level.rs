@@ -7,7 +7,7 @@ use std::time::Duration;
 use holdfast_reports::local::Period;
 use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Dimension, Quarter, Vector};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
 use holdfast_store::metrics;
 
@@ -36,7 +36,7 @@ impl ServiceLevelMetrics {
 struct Published(Vec<String>);
 
 impl MaintenanceJob for ServiceLevelMetrics {
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let source = self.source.clone();
         let runtime = self.source.runtime();
         Box::pin(async move {

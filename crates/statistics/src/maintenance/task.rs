@@ -10,7 +10,7 @@ use futures_util::future::{Either, select};
 use futures_util::{StreamExt, stream};
 use holdfast_base::types::{JournalId, Time};
 use holdfast_reports::Day;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, mpsc};
@@ -71,7 +71,7 @@ impl MaintenanceTask {
 }
 
 impl MaintenanceJob for MaintenanceTask {
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let source = self.source.clone();
         let runtime = self.source.runtime();
         let requests = self.requests.clone();

@@ -9,7 +9,7 @@ use holdfast_base::types::Time;
 
 use super::Runtime;
 
-type Pending<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
+type BoxFuture<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
 
 /// Its random numbers are the same in every run.
 pub struct Clock {
@@ -54,11 +54,11 @@ impl Runtime for Clock {
         self.origin.elapsed().as_nanos() as u64
     }
 
-    fn spawn(&self, task: Pending<()>) {
+    fn spawn(&self, task: BoxFuture<()>) {
         tokio::spawn(task);
     }
 
-    fn sleep(&self, wait: Duration) -> Pending<()> {
+    fn sleep(&self, wait: Duration) -> BoxFuture<()> {
         Box::pin(tokio::time::sleep(wait))
     }
 

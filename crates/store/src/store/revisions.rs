@@ -16,7 +16,7 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::journal::keys::number;
 use super::reading;
 use super::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use crate::runtime::Runtime;
@@ -168,27 +168,27 @@ impl Rows for Revisions {
         self.rows.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         self.rows.write(batch)
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read(slice)
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read_all_replicas(slice)
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read_committed(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.rows.fence(of)
     }
 
@@ -198,7 +198,7 @@ impl Rows for Revisions {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let Some(topic) = topic(table, &key.0) else {
             return self.rows.compare_and_set(table, key, expected, value);
         };

@@ -11,7 +11,7 @@ use holdfast_core::shard::generation;
 use holdfast_outbound::decisions::Location;
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use holdfast_testkit::ports::Reserved;
@@ -406,22 +406,22 @@ impl Rows for BlockingStore {
         self.rows.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         self.rows.write(batch)
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         if slice.table == Table::Config && self.fails_config_reads.load(Ordering::SeqCst) {
             return Box::pin(async { Err(ReadError("injected timeout".into())) });
         }
         self.rows.read(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.rows.fence(of)
     }
 
@@ -431,7 +431,7 @@ impl Rows for BlockingStore {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let is_held = self.claims.fetch_add(1, Ordering::SeqCst) + 1 == self.at.0;
         let rows = self.rows.clone();
         let is_done = self.at.1;

@@ -8,7 +8,7 @@ use holdfast_base::limits;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::ownership::{Answer, Command};
 use holdfast_cluster::{Cluster, ProposeError, View};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_store::runtime::watch;
 
@@ -35,7 +35,7 @@ impl OwnershipLog for RaftOwnershipLog {
         self.cluster.changed()
     }
 
-    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
         let cluster = self.cluster.clone();
         Box::pin(async move {
             let joins = matches!(command, Command::Join(_));

@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
-use futures_util::future::BoxFuture;
+use futures_util::future;
 use futures_util::stream::{BoxStream, StreamExt as _};
 use holdfast_api::policy::search::SearchPeers;
 use holdfast_api::routes::RouteState;
@@ -18,7 +18,7 @@ use holdfast_cluster::link::{
 use holdfast_core::shard::router::PeerServer;
 use holdfast_core::shard::router::edge::EdgeFeed;
 use holdfast_indexer::IndexPeers;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
 use holdfast_store::runtime::{Runtime, mpsc};
 
@@ -75,7 +75,13 @@ const fn method(number: u16) -> Option<Method> {
 }
 
 impl Peers for LinkedPeers {
-    fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(
+        &self,
+        node: &str,
+        method: Method,
+        body: Bytes,
+        within: Duration,
+    ) -> BoxFuture<Result<Bytes, Lost>> {
         let links = self.links.clone();
         let node = node.to_owned();
         Box::pin(async move { links.call(&node, number(method), body, within).await.map_err(|_| Lost) })
@@ -100,7 +106,7 @@ impl SearchPeers for LinkedPeers {
             .collect()
     }
 
-    fn call(&self, node: &str, request: Bytes, within: Duration) -> Wait<Option<Bytes>> {
+    fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>> {
         let links = self.links.clone();
         let node = node.to_owned();
         Box::pin(async move { links.call(&node, SEARCH, request, within).await.ok() })
@@ -122,7 +128,7 @@ impl IndexPeers for LinkedIndexes {
         self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
     }
 
-    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> Wait<Option<Vec<u8>>> {
+    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>> {
         let links = self.links.clone();
         let node = node.to_owned();
         Box::pin(async move {
@@ -162,7 +168,7 @@ impl Relay for LinkedRelay {
         self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
     }
 
-    fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>> {
+    fn ask(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>> {
         let opened = self.links.open(node, RELAY, request);
         Box::pin(async move { opened.ok()?.into_stream().boxed().next().await })
     }
@@ -233,7 +239,12 @@ fn refused() -> CallRejection {
 }
 
 impl Handler for Served {
-    fn call(&self, from: PeerId, number: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
+    fn call(
+        &self,
+        from: PeerId,
+        number: u16,
+        body: Bytes,
+    ) -> future::BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
             let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
             if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {
@@ -254,10 +265,10 @@ impl Handler for Served {
         })
     }
 
-    fn stream(&self, from: PeerId, number: u16, body: Bytes, mut push: Push) -> BoxFuture<'_, u16> {
+    fn stream(&self, from: PeerId, number: u16, body: Bytes, mut push: Push) -> future::BoxFuture<'_, u16> {
         Box::pin(async move {
             let (down, mut downs) = mpsc::channel(limits::LANE_DOWNS);
-            let feed: BoxFuture<'_, ()> = match (self.shards.get(), number) {
+            let feed: future::BoxFuture<'_, ()> = match (self.shards.get(), number) {
                 (Some((serve, _)), LANE) => Box::pin(serve.stream(&from.name, body, down)),
                 (Some((_, Some(edges))), FEED) => Box::pin(edges.edge_feed.serve(down)),
                 (Some(_), RELAY) => Box::pin(self.relayed(body, down)),

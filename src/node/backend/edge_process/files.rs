@@ -10,7 +10,7 @@ use axum::response::Response;
 use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
 use holdfast_base::limits;
 use holdfast_cluster::link::{LinkState, Links};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::runtime::Runtime;
 
 use crate::node::listeners::tunnel;
@@ -38,7 +38,7 @@ impl Tunnels {
 }
 
 impl FileRelay for Tunnels {
-    fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>> {
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, NotRelayed>> {
         let nodes = self.nodes();
         let links = self.links.clone();
         let runtime = self.runtime.clone();

@@ -14,7 +14,7 @@ use holdfast_api::auth::token::Signer;
 use holdfast_cluster::link::{Dialer, Identity, LinkCounters, Links};
 use holdfast_core::shard::router::edge::EdgeView;
 use holdfast_core::shard::start_edge;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use secrecy::ExposeSecret as _;
@@ -37,7 +37,7 @@ impl Build for Outside {
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
         (lifecycle, peer): (Lifecycle, Peering),
-    ) -> Wait<anyhow::Result<Built>> {
+    ) -> BoxFuture<anyhow::Result<Built>> {
         let settings = settings.clone();
         Box::pin(async move { start(&settings, runtime, (&lifecycle, peer.tls)).await })
     }

@@ -14,7 +14,7 @@ use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, P
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_shard_api::api::place;
 use holdfast_store::runtime::Real;
-use holdfast_store::store::rows::{Pending, Rows};
+use holdfast_store::store::rows::{BoxFuture, Rows};
 use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -139,7 +139,7 @@ async fn node_at(
             cluster: Some(member.admin),
             isolated: Some(member.isolated),
             stop: member.stop,
-            close: Box::new(|| -> Pending<()> { Box::pin(std::future::ready(())) }),
+            close: Box::new(|| -> BoxFuture<()> { Box::pin(std::future::ready(())) }),
         };
         let Built { public, within, .. } =
             built(settings, runtime.clone(), running).expect("the backend should be built");

@@ -13,7 +13,7 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use holdfast_audit::Class;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
@@ -30,12 +30,12 @@ pub trait ClusterAdmin: Send + Sync + 'static {
 
     /// Reads from the store as a test, and then returns the report. The read reveals a store outage even if
     /// the store's circuit breaker has not opened yet.
-    fn probe(&self) -> Wait<Report> {
+    fn probe(&self) -> BoxFuture<Report> {
         Box::pin(std::future::ready(self.report()))
     }
 
     /// Performs an operation on a node, and returns whether the cluster changed.
-    fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>>;
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, Unable>>;
 }
 
 /// An operation on a node.

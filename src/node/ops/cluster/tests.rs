@@ -34,7 +34,7 @@ impl ClusterAdmin for Recorder {
         }
     }
 
-    fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>> {
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, Unable>> {
         self.0.lock().push((act, node.to_owned()));
         let done = match node {
             "n1" => Ok(act == Act::Drain),

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use holdfast_base::limits::DRILL_SILENCE_MS;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use parking_lot::Mutex;
@@ -65,8 +65,8 @@ impl FaultyStore {
 
     fn forward<T: Send + 'static, E: From<Silence> + Send + 'static>(
         &self,
-        request: impl FnOnce(&dyn Rows) -> Pending<Result<T, E>> + Send + 'static,
-    ) -> Pending<Result<T, E>> {
+        request: impl FnOnce(&dyn Rows) -> BoxFuture<Result<T, E>> + Send + 'static,
+    ) -> BoxFuture<Result<T, E>> {
         match self.active_fault() {
             None | Some(Trouble::Full) => request(self.rows.as_ref()),
             Some(Trouble::Slow(by)) => {
@@ -115,27 +115,27 @@ impl Rows for FaultyStore {
         }
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         self.forward(|rows| rows.write(batch))
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.forward(|rows| rows.read(slice))
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.forward(|rows| rows.read_all_replicas(slice))
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.forward(|rows| rows.read_committed(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.forward(move |rows| rows.check_fence(of))
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.forward(move |rows| rows.fence(of))
     }
 
@@ -145,7 +145,7 @@ impl Rows for FaultyStore {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.forward(move |rows| rows.compare_and_set(table, key, expected, value))
     }
 }

@@ -15,7 +15,7 @@ use holdfast_outbound::json::frames::{BoardPart, StaffServerFrame};
 use holdfast_outbound::json::responses::board::Board;
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_shard_api::api::queues::QueueStatus;
-use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
 use holdfast_store::runtime::watch;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
@@ -167,7 +167,7 @@ pub fn team_board_changed(
     who: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
     shown: u64,
-) -> Option<Wait<()>> {
+) -> Option<BoxFuture<()>> {
     let parts = parts.filter(|parts| parts.iter().eq([&BoardPart::Queues]))?;
     let mut teams = shared.boards.teams.lock();
     let center = feed.0.center();

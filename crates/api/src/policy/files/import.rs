@@ -15,7 +15,7 @@ use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::api::outbound::Download;
-use holdfast_shard_api::api::{Principal, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, RequestError};
 use holdfast_store::metrics;
 
 use super::serve::short;
@@ -36,7 +36,7 @@ impl FileHost for ChannelFiles {
         Some(format!("/v1/files/{}", self.0.upgrade()?.signer.sign(&claim, expires)))
     }
 
-    fn import(&self, download: &Download, file: IncomingFile) -> Wait<Result<(), ImportError>> {
+    fn import(&self, download: &Download, file: IncomingFile) -> BoxFuture<Result<(), ImportError>> {
         let shared = self.0.upgrade();
         let download = download.clone();
         Box::pin(async move {

@@ -13,7 +13,7 @@ use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal};
 use holdfast_store::runtime::mpsc;
 
 use super::FileLimits;
@@ -25,7 +25,7 @@ use crate::policy::ApiState;
 /// Sends file requests to a node.
 pub trait FileRelay: Send + Sync + 'static {
     /// Sends a request to the routes of [`crate::files_of_edges`] on one node.
-    fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>>;
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, NotRelayed>>;
 }
 
 /// Why a relayed request has no response.

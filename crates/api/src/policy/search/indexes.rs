@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_indexer::{Found, Indexer, Search, SearchError, Status};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::runtime::Runtime;
 use serde::{Deserialize, Serialize};
 
@@ -29,7 +29,7 @@ pub trait SearchPeers: Send + Sync + 'static {
     fn connected(&self) -> Vec<String>;
 
     /// The result of [`Indexes::answer_peer`] on that node.
-    fn call(&self, node: &str, request: Bytes, within: Duration) -> Wait<Option<Bytes>>;
+    fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>>;
 }
 
 /// Sent between nodes as JSON.

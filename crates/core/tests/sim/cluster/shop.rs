@@ -8,7 +8,7 @@ use holdfast_core::session::event::{BotProposal, CallOutcome};
 use holdfast_core::session::input::BotAct;
 use holdfast_core::session::outbound::OutboundRequest;
 use holdfast_core::shard::api::outbound::{ActionCall, Answer, OutboundPort, Request};
-use holdfast_core::store::rows::Pending;
+use holdfast_core::store::rows::BoxFuture;
 use holdfast_core::types::SessionId;
 use parking_lot::Mutex;
 
@@ -43,7 +43,7 @@ fn proposal(text: &str) -> Option<BotAct> {
 }
 
 impl OutboundPort for Shop {
-    fn ask(&self, request: Request) -> Pending<Answer> {
+    fn ask(&self, request: Request) -> BoxFuture<Answer> {
         let answer = if let OutboundRequest::Turn(turn) = &request.what {
             let message = turn.message().filter(|message| message.seq == turn.seq);
             Answer::Turn(message.and_then(|message| proposal(&message.text)).into_iter().collect(), None)
@@ -53,7 +53,7 @@ impl OutboundPort for Shop {
         Box::pin(std::future::ready(answer))
     }
 
-    fn run_action(&self, call: ActionCall) -> Pending<(CallOutcome, String)> {
+    fn run_action(&self, call: ActionCall) -> BoxFuture<(CallOutcome, String)> {
         let (world, arrivals) = (self.world.clone(), self.arrivals.clone());
         let [there, back] = [200, 2_500].map(|most| Duration::from_millis(self.rng.between(1, most)));
         let (connects, responds) = (!self.rng.happens(50), !self.rng.happens(50));

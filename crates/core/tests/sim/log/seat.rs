@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_core::runtime::watch;
-use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::BoxFuture;
 use holdfast_core::shard::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_ownership::View;
 use holdfast_ownership::{Answer, Command};
@@ -54,7 +54,7 @@ impl OwnershipLog for LogClient {
         self.seen.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
         let log = self.log.clone();
         let seen = self.seen.clone();
         Box::pin(async move {

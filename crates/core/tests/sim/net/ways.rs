@@ -9,7 +9,7 @@ use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_core::runtime::{Runtime as _, mpsc};
-use holdfast_core::shard::api::Wait;
+use holdfast_core::shard::api::BoxFuture;
 use holdfast_core::shard::api::nodes::{Lost, Method, Peers};
 
 use super::{Net, Node, Nodes};
@@ -47,7 +47,13 @@ impl Peers for PeerLinks {
         crate::sites::site_of(&self.from).map(|_| crate::sites::ROUND_TRIP)
     }
 
-    fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(
+        &self,
+        node: &str,
+        method: Method,
+        body: Bytes,
+        within: Duration,
+    ) -> BoxFuture<Result<Bytes, Lost>> {
         let net = self.net.clone();
         let reached = self.to(node);
         let from = self.from.clone();

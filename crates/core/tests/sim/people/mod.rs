@@ -15,7 +15,7 @@ use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use holdfast_core::session::input::ActRequest;
 use holdfast_core::session::rejection::Rejection;
-use holdfast_core::shard::api::{Principal, Receipt, RequestError, Wait};
+use holdfast_core::shard::api::{BoxFuture, Principal, Receipt, RequestError};
 use holdfast_core::shard::api::{StaffRouter, place};
 use holdfast_core::types::SessionId;
 
@@ -75,7 +75,7 @@ impl ClientEnv {
     pub async fn call<T: Send + 'static>(
         &self,
         patience: u64,
-        call: impl FnOnce(&dyn StaffRouter) -> Wait<T> + Send + 'static,
+        call: impl FnOnce(&dyn StaffRouter) -> BoxFuture<T> + Send + 'static,
     ) -> Option<T> {
         let node = self.node().await;
         let router = node.router.clone();

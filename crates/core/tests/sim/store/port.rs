@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_core::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection, fences,
 };
 use holdfast_encryption::rows::Encrypted;
@@ -54,7 +54,7 @@ impl Port {
     }
 
     /// Delays a response until the partition ends.
-    fn back<T: Send + 'static>(&self, answer: Pending<T>) -> Pending<T> {
+    fn back<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
         let cut = self.cut.clone();
         let (world, delay) = (self.store.0.world.clone(), *self.delay.lock());
         Box::pin(async move {
@@ -103,7 +103,7 @@ impl Port {
         self.store.0.world.after(wait, move || drop(store.send(batch)));
     }
 
-    fn fence_checks(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn fence_checks(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let partition = fences::partition(of);
         let from = Bytes::new();
         let limit = 10_000;
@@ -123,7 +123,7 @@ impl Port {
     }
 
     /// Mutation: returns the previous check's result, as if this one had begun too early.
-    fn stale_fence_check(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn stale_fence_check(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let fence_checks = self.fence_checks(of);
         let previous_check = self.previous_check.clone();
         Box::pin(async move {
@@ -139,21 +139,21 @@ impl Rows for Port {
         None
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let Batch { mutations } = batch;
         let (mutations, late) = mutations.into_iter().partition(|mutation| self.counts(mutation));
         self.send_late(Batch { mutations: late });
         self.back(self.store.send(Batch { mutations }))
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         if slice.table == Table::Records && self.breaks(Break::RecordNotLookedFor) && slice.limit == 1 {
             return Box::pin(async { Ok(Page::default()) });
         }
         self.back(self.store.fetch(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         if self.breaks(Break::NoLook) {
             let pause = self.store.0.world.sleep(Duration::from_micros(200));
             return Box::pin(async move {
@@ -167,7 +167,7 @@ impl Rows for Port {
         self.back(self.fence_checks(of))
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         let batch = Batch { mutations: fences::mutations(of) };
         let is_newest = {
             let mut newest = self.newest.lock();
@@ -194,7 +194,7 @@ impl Rows for Port {
         (partition, clustering): (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let store = self.store.clone();
         self.back(Box::pin(async move { store.claims(table, partition, clustering, expected, value).await }))
     }

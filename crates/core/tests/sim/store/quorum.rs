@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_core::runtime::oneshot;
 use holdfast_core::store::rows::{
-    Batch, Mutation, Page, Pending, ReadError, Slice, Swap, Table, WriteError, WriteRejection,
+    Batch, BoxFuture, Mutation, Page, ReadError, Slice, Swap, Table, WriteError, WriteRejection,
 };
 use parking_lot::Mutex;
 
@@ -35,7 +35,7 @@ impl Flight {
 
 impl Store {
     /// Sends a write.
-    pub(super) fn send(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    pub(super) fn send(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let rng = &self.0.rng;
         let (fault_rates, is_silent, number) = {
             let mut state = self.0.state.lock();
@@ -159,7 +159,7 @@ impl Store {
     }
 
     /// Reads two replicas at different times.
-    pub(super) fn fetch(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    pub(super) fn fetch(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let store = self.clone();
         Box::pin(async move {
             let rng = &store.0.rng;
@@ -208,6 +208,6 @@ impl Store {
 
 fn waits<T: Send + 'static>(
     answer: oneshot::Receiver<Result<T, WriteError>>,
-) -> Pending<Result<T, WriteError>> {
+) -> BoxFuture<Result<T, WriteError>> {
     Box::pin(async move { answer.await.unwrap_or(Err(WriteError::Unknown("no answer".into()))) })
 }

@@ -9,7 +9,7 @@ use holdfast_channels::{Job, MediaKind};
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::outbound::Download;
 use holdfast_store::runtime::oneshot;
 
@@ -37,7 +37,7 @@ pub trait FileHost: Send + Sync + 'static {
     fn link(&self, copy: FileCopy, file: (&str, &str, u64), expires: Time) -> Option<String>;
 
     /// Applies the service's file rules and the scanner, stores the file, and completes the attachment.
-    fn import(&self, download: &Download, file: IncomingFile) -> Wait<Result<(), ImportError>>;
+    fn import(&self, download: &Download, file: IncomingFile) -> BoxFuture<Result<(), ImportError>>;
 }
 
 /// A provider's file whose content has not been read.
@@ -73,7 +73,7 @@ impl From<JobError> for ImportError {
 }
 
 /// Runs a download as a task of its own, so that hashing a file does not delay the shard's worker.
-pub(in crate::outbound) fn spawn_download(shared: Arc<Shared>, download: Download) -> Wait<()> {
+pub(in crate::outbound) fn spawn_download(shared: Arc<Shared>, download: Download) -> BoxFuture<()> {
     let (done, finished) = oneshot::channel::<()>();
     let runtime = shared.runtime.clone();
     runtime.spawn(Box::pin(async move {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use holdfast_channels::{Job, Outcome, Secret};
 use holdfast_config::center::messaging::{Channel, Provider};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 
 use super::Channels;
@@ -18,7 +18,7 @@ struct Renewal(Weak<Channels>);
 
 impl MaintenanceJob for Renewal {
     /// It needs no fence, because a replaced token stays valid until it expires.
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let channels = self.0.upgrade();
         Box::pin(async move {
             let Some(channels) = channels else { return };

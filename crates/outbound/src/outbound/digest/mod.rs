@@ -20,7 +20,7 @@ use holdfast_config::center::Center;
 use holdfast_conversation::session::outbound::Email;
 use holdfast_shard_api::account_security;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_shard_api::preferences::{self, NotificationSettings};
 use holdfast_store::store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
 use holdfast_store::store::journal::record::index_partition;
@@ -94,7 +94,7 @@ impl Settings {
 }
 
 impl MaintenanceJob for DigestJob {
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let job = self.clone();
         Box::pin(async move {
             let mut follower = None;

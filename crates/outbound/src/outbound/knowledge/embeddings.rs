@@ -8,7 +8,7 @@ use holdfast_config::center::Center;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::vectors::{self, Input, Vector, Vectors};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use serde::{Deserialize, Serialize};
 
@@ -225,7 +225,7 @@ impl Knowledge {
 pub struct EmbeddingJob(pub Weak<Knowledge>);
 
 impl MaintenanceJob for EmbeddingJob {
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let knowledge = self.0.clone();
         Box::pin(async move {
             while let Some(knowledge) = knowledge.upgrade() {

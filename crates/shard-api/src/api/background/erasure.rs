@@ -11,7 +11,7 @@ use holdfast_store::store::erasure::{Marker, Stub};
 use holdfast_store::store::rows::{ReadError, Table};
 
 use crate::api::contacts::DirectoryError;
-use crate::api::{RequestError, Wait};
+use crate::api::{BoxFuture, RequestError};
 
 /// The state of a conversation after [`Eraser::stop`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,15 +50,15 @@ pub struct SearchPurged {
 /// Erases conversations, agents' days and contacts. It may be used on any node.
 pub trait Eraser: Send + Sync + 'static {
     /// Ends an open conversation at once, and waits until it is archived.
-    fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>>;
+    fn stop(&self, session: SessionId) -> BoxFuture<Result<Stopped, RequestError>>;
 
     /// Removes from a conversation's contact what only that conversation supplied.
-    fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>>;
+    fn withdraw(&self, conversation: Conversation) -> BoxFuture<Result<(), DirectoryError>>;
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Rejection::SessionOpen` for a conversation that must be stopped first, and for an agent's current or
     /// newest archived day.
-    fn erase(&self, journal: JournalId) -> Wait<Result<Marker, RequestError>>;
+    fn erase(&self, journal: JournalId) -> BoxFuture<Result<Marker, RequestError>>;
 
     /// Like [`Self::erase`], for a marker from another store. The marker and the stub are used unless this store
     /// has its own record or marker.
@@ -67,32 +67,35 @@ pub trait Eraser: Send + Sync + 'static {
         journal: JournalId,
         marker: Marker,
         stub: Option<Head>,
-    ) -> Wait<Result<Marker, RequestError>>;
+    ) -> BoxFuture<Result<Marker, RequestError>>;
 
     /// Erases a contact and all contacts that are merged with it, but none of their conversations.
-    fn erase_contact(&self, request: ContactErasure) -> Wait<Result<ContactErased, DirectoryError>>;
+    fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ContactErased, DirectoryError>>;
 
     /// The tables in which an erased journal has rows that it should not have, or lacks its marker or stub.
     /// [`Self::erase`] repairs them.
-    fn remnants(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>>;
+    fn remnants(&self, journal: JournalId) -> BoxFuture<Result<Vec<Table>, ReadError>>;
 
     /// Like [`Self::remnants`], including rows that only one replica has. Fails while any replica is down.
-    fn remnants_on_any_replica(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>>;
+    fn remnants_on_any_replica(&self, journal: JournalId) -> BoxFuture<Result<Vec<Table>, ReadError>>;
 
     /// Whether an erased contact has rows other than its empty profiles and the history of the conversations
     /// in `keep`. [`Self::erase_contact`] deletes them.
-    fn has_contact_remnants(&self, contact: ContactId, keep: Vec<SessionId>)
-    -> Wait<Result<bool, ReadError>>;
+    fn has_contact_remnants(
+        &self,
+        contact: ContactId,
+        keep: Vec<SessionId>,
+    ) -> BoxFuture<Result<bool, ReadError>>;
 
     /// Has the search indexer of every reachable node process all erasures so far and rewrite its segments.
     /// Each node also drops its cached board.
-    fn purge_search(&self) -> Wait<SearchPurged>;
+    fn purge_search(&self) -> BoxFuture<SearchPurged>;
 }
 
 /// Tells whether a legal hold covers a conversation.
 pub trait Holds: Send + Sync + 'static {
     /// Reads the current holds. After an error, the caller must delete nothing.
-    fn is_held(&self, session: SessionId) -> Wait<Result<bool, ReadError>>;
+    fn is_held(&self, session: SessionId) -> BoxFuture<Result<bool, ReadError>>;
 }
 
 /// What erasures need on each node besides the store.
@@ -106,11 +109,11 @@ pub struct ErasurePorts {
 /// A node's access to the file store, for the owners of erased conversations.
 pub trait FileDeleter: Send + Sync + 'static {
     /// Deletes the copy with this key, and returns whether it is known to be gone.
-    fn delete(&self, session: SessionId, key: u128) -> Wait<bool>;
+    fn delete(&self, session: SessionId, key: u128) -> BoxFuture<bool>;
 }
 
 /// A node's search index.
 pub trait IndexPurger: Send + Sync + 'static {
     /// Completes when the index's files hold no text that was erased before the call.
-    fn purge(&self) -> Wait<()>;
+    fn purge(&self) -> BoxFuture<()>;
 }

@@ -19,7 +19,7 @@ use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{ReadError, Rows, Table};
 use holdfast_store::store::status::StatusCell;
 
-use super::{RecordQuery, Wait};
+use super::{BoxFuture, RecordQuery};
 
 /// All published events of a journal, for every audience.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,7 +58,7 @@ impl From<ReadError> for SourceError {
 }
 
 /// The result of a read; `None` if the journal or version does not exist, or the journal is erased.
-pub type Sourced<T> = Wait<Result<Option<T>, SourceError>>;
+pub type Sourced<T> = BoxFuture<Result<Option<T>, SourceError>>;
 
 /// Reads any journal from any node. It checks no permissions, does not load dormant journals, and does not
 /// keep open ones in memory. A result has at least the events that were published before the call, unless an
@@ -84,7 +84,7 @@ pub trait JournalSource: Send + Sync + 'static {
     }
 
     /// Completes when no node serves a page of a list that it read before the call.
-    fn forget_lists(&self) -> Wait<()> {
+    fn forget_lists(&self) -> BoxFuture<()> {
         Box::pin(async {})
     }
 
@@ -92,7 +92,7 @@ pub trait JournalSource: Send + Sync + 'static {
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>>;
 
     /// Every agent of any configuration version or of single sign-on. The first call parses all versions.
-    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>>;
+    fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>>;
 
     /// A conversation, whether open, dormant or archived, with its redactions applied. One of more than 32 MiB
     /// is unreadable, so prefer [`Self::scan`].
@@ -118,10 +118,10 @@ pub trait JournalSource: Send + Sync + 'static {
 pub trait Lease: Send + Sync + 'static {
     /// A write timestamp above those of all earlier epochs and all earlier calls (rule 20). An epoch has four
     /// million. When they run out, the call never completes and the job restarts in a new epoch.
-    fn stamp(&self) -> Wait<i64>;
+    fn stamp(&self) -> BoxFuture<i64>;
 
     /// Completes after a clean fence check that began after the call (rule 10), and never on an evicted node.
-    fn confirm(&self) -> Wait<()>;
+    fn confirm(&self) -> BoxFuture<()>;
 }
 
 /// Work that runs on the owner of the contact directory's shard, in a task of its own.
@@ -129,14 +129,14 @@ pub trait MaintenanceJob: Send + Sync + 'static {
     /// Starts the job after the fences are stored (rule 4). The future is dropped at any await before the shard
     /// is released (rule 13), and the release waits for that, so it must not compute for long between awaits.
     /// After a panic the job is started again.
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()>;
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()>;
 }
 
 /// Spares a filtered record list the heads that cannot match.
 pub trait RecordFilter: Send + Sync + 'static {
     /// Those of the listed conversations that are known to have ended with another queue, state or disposition
     /// than the query asks for. One that is unknown or still open is never among them, so lag omits no record.
-    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> Wait<BTreeSet<SessionId>>;
+    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> BoxFuture<BTreeSet<SessionId>>;
 }
 
 /// A node's support for background work.

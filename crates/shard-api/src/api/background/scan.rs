@@ -8,13 +8,13 @@ use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::Event;
 
 use super::{Journal, SourceError};
-use crate::api::Wait;
+use crate::api::BoxFuture;
 
 /// Consecutive events of a conversation; never empty.
 pub type ScanPage = Arc<[Event]>;
 
 /// Reads the page that follows a seq.
-pub(crate) type ReadPage = Arc<dyn Fn(Seq) -> Wait<Result<ScanPage, SourceError>> + Send + Sync>;
+pub(crate) type ReadPage = Arc<dyn Fn(Seq) -> BoxFuture<Result<ScanPage, SourceError>> + Send + Sync>;
 
 /// The state of a conversation, and any number of passes over the events that produced it, with redactions
 /// applied. A small conversation is held in memory, so that its passes cost no reads.

@@ -8,7 +8,7 @@ use holdfast_conversation::session::content::Answer;
 use holdfast_conversation::session::event::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit};
 use holdfast_store::store::addresses::AddressError;
 
-use crate::api::{RequestError, Wait};
+use crate::api::{BoxFuture, RequestError};
 use holdfast_base::types::{Seq, SessionId, Time};
 pub use holdfast_store::store::addresses::{AddressFlags, Block};
 
@@ -148,10 +148,10 @@ pub struct NextConversation {
 /// configured. After any other error, retry.
 pub trait ChannelInbox {
     /// Stores an event, and counts its outcome. The caller submits the events of one address one at a time.
-    fn receive(&self, channel: &str, event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>>;
+    fn receive(&self, channel: &str, event: InboundEvent) -> BoxFuture<Result<Acknowledged, RequestError>>;
 
     /// The flags of an address, including those of its alternative form.
-    fn address_flags(&self, channel: &str, address: &str) -> Wait<Result<AddressFlags, RequestError>>;
+    fn address_flags(&self, channel: &str, address: &str) -> BoxFuture<Result<AddressFlags, RequestError>>;
 
     /// Blocks the addresses of one customer, or with `None` lifts their block.
     fn set_block(
@@ -159,17 +159,22 @@ pub trait ChannelInbox {
         channel: &str,
         addresses: &[String],
         block: Option<Block>,
-    ) -> Wait<Result<(), RequestError>>;
+    ) -> BoxFuture<Result<(), RequestError>>;
 
     /// Sets or clears the opt-out of an address, for example after a provider rejected a message.
-    fn set_opted_out(&self, channel: &str, address: &str, opted_out: bool) -> Wait<Result<(), RequestError>>;
+    fn set_opted_out(
+        &self,
+        channel: &str,
+        address: &str,
+        opted_out: bool,
+    ) -> BoxFuture<Result<(), RequestError>>;
 
     /// The open conversation of a customer. Changes nothing.
     fn open_conversation(
         &self,
         channel: &str,
         addresses: &[String],
-    ) -> Wait<Result<Option<SessionId>, RequestError>>;
+    ) -> BoxFuture<Result<Option<SessionId>, RequestError>>;
 
     /// Returns the address's open conversation. If none is open, marks the last conversation as superseded
     /// and returns the next one to create. `topic` selects an email thread.
@@ -178,7 +183,7 @@ pub trait ChannelInbox {
         channel: &str,
         address: &str,
         topic: Option<&str>,
-    ) -> Wait<Result<ThreadState, RequestError>>;
+    ) -> BoxFuture<Result<ThreadState, RequestError>>;
 
     /// Counts the automatic email with this id once, and returns whether its recipient's limit allows it.
     /// `None` stands for an agent's email, which resets the count.
@@ -187,17 +192,18 @@ pub trait ChannelInbox {
         channel: &str,
         recipient: &str,
         id: Option<u64>,
-    ) -> Wait<Result<bool, RequestError>>;
+    ) -> BoxFuture<Result<bool, RequestError>>;
 
     /// Whether staff have marked the sender of this email as a spammer. Changes nothing.
-    fn spam_status(&self, channel: &str, email: &InboundEvent) -> Wait<Result<SpamStatus, RequestError>>;
+    fn spam_status(&self, channel: &str, email: &InboundEvent)
+    -> BoxFuture<Result<SpamStatus, RequestError>>;
 
     /// Clears the spam mark of an email thread's sender.
-    fn clear_spam_mark(&self, channel: &str, address: &str) -> Wait<Result<(), RequestError>>;
+    fn clear_spam_mark(&self, channel: &str, address: &str) -> BoxFuture<Result<(), RequestError>>;
 
     /// Records that the conversation from [`Self::prepare_thread`] was created. That also clears the
     /// spam mark of its address.
-    fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>>;
+    fn record_conversation(&self, created: &NextConversation) -> BoxFuture<Result<(), RequestError>>;
 }
 
 impl From<AddressError> for RequestError {

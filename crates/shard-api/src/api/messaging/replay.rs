@@ -6,7 +6,7 @@ use holdfast_base::types::Seq;
 use holdfast_conversation::session::Head;
 
 use super::delivery::Cause;
-use crate::api::{RequestError, Wait};
+use crate::api::{BoxFuture, RequestError};
 
 /// How far a replay got.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,5 +28,5 @@ pub trait WebhookReplay {
         name: String,
         head: Head,
         from: Seq,
-    ) -> Wait<Result<Replayed, RequestError>>;
+    ) -> BoxFuture<Result<Replayed, RequestError>>;
 }

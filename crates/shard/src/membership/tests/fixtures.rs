@@ -11,7 +11,7 @@ use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
 use holdfast_shard_api::api::outbound::NoOutbound;
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_shard_api::wire::Answer as Read;
 use holdfast_store::runtime::{Real, Runtime, watch};
 use holdfast_store::store::rows::embedded::disk::Disk;
@@ -98,7 +98,7 @@ impl OwnershipLog for LocalLog {
         self.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
         let answer = match command {
             Command::Join(_) if *self.closed.lock() => Err(ProposalUnknown("closed".into())),
             command => Ok(self.apply_command(&command)),
@@ -115,7 +115,7 @@ impl OwnershipLog for LocalLog {
 struct NoPeers;
 
 impl Peers for NoPeers {
-    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
         Box::pin(std::future::ready(Err(Lost)))
     }
 
@@ -146,7 +146,7 @@ impl Slow {
 struct SlowPeers(Arc<Slow>);
 
 impl Peers for SlowPeers {
-    fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
         let Ok(Request::Recovered { .. }) = Request::decode(&body) else {
             return Box::pin(std::future::ready(Err(Lost)));
         };

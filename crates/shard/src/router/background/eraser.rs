@@ -14,7 +14,7 @@ use holdfast_shard_api::api::background::erasure::{Eraser, ErasureRequest, Searc
 use holdfast_shard_api::api::contacts::{self, DirectoryError};
 use holdfast_shard_api::api::nodes::Method;
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{Principal, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, RequestError};
 use holdfast_shard_api::wire::Answer;
 use holdfast_store::store::erasure::{Inventory, Marker, Stub};
 use holdfast_store::store::reading::{self, Proof};
@@ -134,16 +134,16 @@ async fn purge_node(cluster: OwnerSearch, node: Arc<str>) -> (String, bool) {
 }
 
 impl Eraser for NodeEraser {
-    fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>> {
+    fn stop(&self, session: SessionId) -> BoxFuture<Result<Stopped, RequestError>> {
         Box::pin(self.clone().stop_and_archive(session))
     }
 
-    fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>> {
+    fn withdraw(&self, conversation: Conversation) -> BoxFuture<Result<(), DirectoryError>> {
         let eraser = self.clone();
         Box::pin(async move { eraser.ask_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
     }
 
-    fn erase(&self, journal: JournalId) -> Wait<Result<Marker, RequestError>> {
+    fn erase(&self, journal: JournalId) -> BoxFuture<Result<Marker, RequestError>> {
         Box::pin(self.clone().erase_and_unlink(ErasureRequest { journal, marker: None, stub: None }))
     }
 
@@ -152,22 +152,22 @@ impl Eraser for NodeEraser {
         journal: JournalId,
         marker: Marker,
         stub: Option<Head>,
-    ) -> Wait<Result<Marker, RequestError>> {
+    ) -> BoxFuture<Result<Marker, RequestError>> {
         let request = ErasureRequest { journal, marker: Some(marker), stub: stub.as_ref().map(Stub::of) };
         Box::pin(self.clone().erase_and_unlink(request))
     }
 
-    fn erase_contact(&self, request: ContactErasure) -> Wait<Result<ContactErased, DirectoryError>> {
+    fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ContactErased, DirectoryError>> {
         let eraser = self.clone();
         Box::pin(async move { eraser.ask_directory(ContactRequest::Erase(request)).await })
     }
 
-    fn remnants(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>> {
+    fn remnants(&self, journal: JournalId) -> BoxFuture<Result<Vec<Table>, ReadError>> {
         let rows = self.services.rows.clone();
         Box::pin(async move { Ok(Inventory::read(&*rows, &journal).await?.remnants()) })
     }
 
-    fn remnants_on_any_replica(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>> {
+    fn remnants_on_any_replica(&self, journal: JournalId) -> BoxFuture<Result<Vec<Table>, ReadError>> {
         let rows = self.services.rows.clone();
         Box::pin(async move { Ok(Inventory::read_all_replicas(&*rows, &journal).await?.remnants()) })
     }
@@ -176,12 +176,12 @@ impl Eraser for NodeEraser {
         &self,
         contact: ContactId,
         keep: Vec<SessionId>,
-    ) -> Wait<Result<bool, ReadError>> {
+    ) -> BoxFuture<Result<bool, ReadError>> {
         let reader = self.services.contacts();
         Box::pin(async move { reader.has_remnants(contact, &keep).await })
     }
 
-    fn purge_search(&self) -> Wait<SearchPurged> {
+    fn purge_search(&self) -> BoxFuture<SearchPurged> {
         Box::pin(self.clone().purge_everywhere())
     }
 }

@@ -11,7 +11,7 @@ use holdfast_conversation::session::event::Event;
 use holdfast_conversation::session::redaction::Redactions;
 use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, Sourced};
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::{people, versions};
 use holdfast_shard_api::history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
@@ -131,7 +131,7 @@ impl JournalSource for NodeSource {
         self.services.status.clone()
     }
 
-    fn forget_lists(&self) -> Wait<()> {
+    fn forget_lists(&self) -> BoxFuture<()> {
         let services = self.services.clone();
         Box::pin(async move {
             services.shared_lists.forget_pages();
@@ -150,7 +150,7 @@ impl JournalSource for NodeSource {
         })
     }
 
-    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+    fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>> {
         let services = self.services.clone();
         Box::pin(async move {
             services.load_former(Wanted::AllAgents).await?;

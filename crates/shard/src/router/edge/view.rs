@@ -13,7 +13,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use holdfast_base::limits;
 use holdfast_config::center::{Asynchronous, Center, FeatureKeys, Service};
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
 use holdfast_store::runtime::{Runtime, watch};
@@ -276,7 +276,7 @@ impl SharedOwners for EdgeView {
         }
     }
 
-    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()> {
+    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> BoxFuture<()> {
         let view = self.clone();
         let mut changes = self.owner_changes.subscribe();
         Box::pin(async move {

@@ -35,7 +35,7 @@ use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     SpamStatus, ThreadState,
 };
-use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_store::store::addresses::{AddressBook, AddressRows, Latest};
 
 use super::staff::{NodeRouter, Sender, for_node_routers};
@@ -63,7 +63,11 @@ struct Inbox {
 }
 
 for_node_routers!(impl ChannelInbox for Router {
-    fn receive(&self, channel: &str, mut event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>> {
+    fn receive(
+        &self,
+        channel: &str,
+        mut event: InboundEvent,
+    ) -> BoxFuture<Result<Acknowledged, RequestError>> {
         with_inbox(self, channel, |mut inbox| async move {
             inbox.book.set_topic(event.facts.remove(holdfast_conversation::session::email::TOPIC));
             let result = inbox.receive(event).await;
@@ -73,7 +77,7 @@ for_node_routers!(impl ChannelInbox for Router {
         })
     }
 
-    fn address_flags(&self, channel: &str, address: &str) -> Wait<Result<AddressFlags, RequestError>> {
+    fn address_flags(&self, channel: &str, address: &str) -> BoxFuture<Result<AddressFlags, RequestError>> {
         let address = address.to_owned();
         with_inbox(self, channel, |inbox| async move {
             Ok(inbox.book.flags((&inbox.channel, inbox.kind), &address, inbox.node.runtime.now()).await?)
@@ -85,7 +89,7 @@ for_node_routers!(impl ChannelInbox for Router {
         channel: &str,
         addresses: &[String],
         block: Option<Block>,
-    ) -> Wait<Result<(), RequestError>> {
+    ) -> BoxFuture<Result<(), RequestError>> {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
             for mut rows in inbox.read(&inbox.with_other_threads(addresses, block.is_none())).await? {
@@ -95,7 +99,12 @@ for_node_routers!(impl ChannelInbox for Router {
         })
     }
 
-    fn set_opted_out(&self, channel: &str, address: &str, opted_out: bool) -> Wait<Result<(), RequestError>> {
+    fn set_opted_out(
+        &self,
+        channel: &str,
+        address: &str,
+        opted_out: bool,
+    ) -> BoxFuture<Result<(), RequestError>> {
         let event = InboundEvent {
             addresses: vec![address.to_owned()],
             provider_id: String::new(),
@@ -112,7 +121,7 @@ for_node_routers!(impl ChannelInbox for Router {
         &self,
         channel: &str,
         addresses: &[String],
-    ) -> Wait<Result<Option<SessionId>, RequestError>> {
+    ) -> BoxFuture<Result<Option<SessionId>, RequestError>> {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
             let Some(mut cursor) = inbox.start(&inbox.read(&addresses).await?) else { return Ok(None) };
@@ -125,7 +134,7 @@ for_node_routers!(impl ChannelInbox for Router {
         channel: &str,
         recipient: &str,
         id: Option<u64>,
-    ) -> Wait<Result<bool, RequestError>> {
+    ) -> BoxFuture<Result<bool, RequestError>> {
         let recipient = recipient.to_owned();
         with_inbox(self, channel, |inbox| async move { inbox.count_email(recipient, id).await })
     }
@@ -135,7 +144,7 @@ for_node_routers!(impl ChannelInbox for Router {
         channel: &str,
         address: &str,
         topic: Option<&str>,
-    ) -> Wait<Result<ThreadState, RequestError>> {
+    ) -> BoxFuture<Result<ThreadState, RequestError>> {
         let (addresses, topic) = ([address.to_owned()], topic.map(str::to_owned));
         with_inbox(self, channel, |mut inbox| async move {
             inbox.book.set_topic(topic);
@@ -149,17 +158,21 @@ for_node_routers!(impl ChannelInbox for Router {
         })
     }
 
-    fn spam_status(&self, channel: &str, email: &InboundEvent) -> Wait<Result<SpamStatus, RequestError>> {
+    fn spam_status(
+        &self,
+        channel: &str,
+        email: &InboundEvent,
+    ) -> BoxFuture<Result<SpamStatus, RequestError>> {
         let (addresses, facts) = (email.addresses.clone(), email.facts.clone());
         with_inbox(self, channel, |inbox| async move { inbox.spam_status(&addresses, &facts).await })
     }
 
-    fn clear_spam_mark(&self, channel: &str, address: &str) -> Wait<Result<(), RequestError>> {
+    fn clear_spam_mark(&self, channel: &str, address: &str) -> BoxFuture<Result<(), RequestError>> {
         let address = address.to_owned();
         with_inbox(self, channel, |inbox| async move { inbox.clear_spam_mark(&address).await })
     }
 
-    fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>> {
+    fn record_conversation(&self, created: &NextConversation) -> BoxFuture<Result<(), RequestError>> {
         let origin = created.init.channel.as_deref().cloned().unwrap_or_default();
         let thread = created.init.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
         let latest = Latest { thread, session: created.session, position: origin.position };
@@ -177,7 +190,7 @@ fn with_inbox<T: Send + 'static, F: Future<Output = Result<T, RequestError>> + S
     router: &impl NodeRouter,
     channel: &str,
     call: impl FnOnce(Inbox) -> F,
-) -> Wait<Result<T, RequestError>> {
+) -> BoxFuture<Result<T, RequestError>> {
     match Inbox::new(router, channel) {
         Ok(inbox) => Box::pin(call(inbox)),
         Err(rejection) => Box::pin(std::future::ready(Err(rejection.into()))),

@@ -17,7 +17,7 @@ use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::messages::ReplySink;
 use holdfast_shard_api::api::nodes::{Method, Owner};
 use holdfast_shard_api::api::place;
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal, Receipt, RequestError};
 use holdfast_shard_api::wire;
 use holdfast_store::runtime::oneshot;
 use parking_lot::Mutex;
@@ -150,7 +150,7 @@ impl SessionStream {
     }
 
     /// Subscribes to the events after `from`, and returns the seq of the last published event.
-    pub(super) fn attach(self: &Arc<Self>, from: Seq) -> Wait<Result<Seq, RequestError>> {
+    pub(super) fn attach(self: &Arc<Self>, from: Seq) -> BoxFuture<Result<Seq, RequestError>> {
         let (reply, answer) = oneshot::channel();
         {
             let mut state = self.state.lock();

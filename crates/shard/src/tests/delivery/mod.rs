@@ -18,7 +18,7 @@ use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
 use holdfast_shard_api::api::{StaffRouter, place};
 use holdfast_store::runtime::watch;
 use holdfast_store::store::reading;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Options, open_at};
 use parking_lot::Mutex;
@@ -121,11 +121,11 @@ impl Receiver {
 }
 
 impl OutboundPort for Receiver {
-    fn ask(&self, _: Request) -> Pending<Answer> {
+    fn ask(&self, _: Request) -> BoxFuture<Answer> {
         Box::pin(std::future::ready(Answer::Refused))
     }
 
-    fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
+    fn deliver(&self, attempt: Attempt) -> BoxFuture<Outcome> {
         let (id, event) = match &attempt.payload {
             Payload::Webhook(hook) => (format!("{}.{}", attempt.session, hook.event.seq), hook.event.clone()),
             Payload::Channel(message) => (message.correlation_id(), message.event.clone()),
@@ -143,7 +143,7 @@ impl OutboundPort for Receiver {
         })
     }
 
-    fn typing(&self, indicator: TypingIndicator) -> Pending<()> {
+    fn typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
         self.typing.lock().push(indicator.on);
         Box::pin(std::future::ready(()))
     }

@@ -17,7 +17,7 @@ use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::Notice;
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
-use holdfast_shard_api::api::{RecordQuery, RequestError, Wait, place};
+use holdfast_shard_api::api::{BoxFuture, RecordQuery, RequestError, place};
 use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::monthly::ListWriter;
 use holdfast_store::store::reading;
@@ -43,7 +43,7 @@ struct Files {
 }
 
 impl FileDeleter for Files {
-    fn delete(&self, session: SessionId, key: u128) -> Wait<bool> {
+    fn delete(&self, session: SessionId, key: u128) -> BoxFuture<bool> {
         let is_up = !self.is_down.load(Ordering::Relaxed);
         self.deleted.lock().extend(is_up.then_some((session, key)));
         Box::pin(std::future::ready(is_up))
@@ -53,7 +53,7 @@ impl FileDeleter for Files {
 struct NoIndex;
 
 impl IndexPurger for NoIndex {
-    fn purge(&self) -> Wait<()> {
+    fn purge(&self) -> BoxFuture<()> {
         Box::pin(std::future::ready(()))
     }
 }

@@ -8,7 +8,7 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use parking_lot::Mutex;
@@ -97,7 +97,7 @@ impl Store {
 }
 
 impl Rows for Store {
-    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         batch.mutations.retain(|mutation| self.takes_effect(mutation));
         if batch.mutations.is_empty() { Box::pin(std::future::ready(Ok(()))) } else { self.rows.write(batch) }
     }
@@ -106,15 +106,15 @@ impl Rows for Store {
         None
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.rows.read(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.rows.fence(of)
     }
 
@@ -124,7 +124,7 @@ impl Rows for Store {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.rows.compare_and_set(table, key, expected, value)
     }
 }

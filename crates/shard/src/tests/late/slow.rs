@@ -8,7 +8,7 @@ use holdfast_store::runtime::watch;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -76,7 +76,7 @@ pub async fn next_owner(clock: &Arc<Clock>, disk: &Disk, faults: Faults) -> (Nod
 
 impl Slow {
     /// Completes when these steps may proceed.
-    fn turn(&self, steps: &[Nth]) -> Pending<()> {
+    fn turn(&self, steps: &[Nth]) -> BoxFuture<()> {
         let waits = self.faults.order.iter().filter(|(first, _)| steps.contains(first));
         let waits: Vec<_> = waits.map(|(_, then)| then.clone()).collect();
         let done = self.done.clone();
@@ -97,7 +97,7 @@ impl Rows for Slow {
         self.inner.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let mut deletes = Vec::new();
         let mut wrote = Vec::new();
         for mutation in &batch.mutations {
@@ -126,7 +126,7 @@ impl Rows for Slow {
         })
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let step = Step::Reads(slice.table, slice.partition.clone());
         self.done.0.send_modify(|done| done.push(step.clone()));
         let steps = [(step.clone(), self.done.times(&step))];
@@ -139,11 +139,11 @@ impl Rows for Slow {
         })
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.inner.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.inner.fence(of)
     }
 
@@ -153,7 +153,7 @@ impl Rows for Slow {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.inner.compare_and_set(table, key, expected, value)
     }
 }

@@ -20,7 +20,7 @@ use holdfast_ownership::{
 use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
-use holdfast_shard_api::api::{SessionRouter, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, SessionRouter, StaffRouter};
 use holdfast_store::runtime::{Real, Runtime, mpsc, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use parking_lot::Mutex;
@@ -169,7 +169,7 @@ impl OwnershipLog for MapView {
         self.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
         let table = self.table.clone();
         let mut cut = self.cut.subscribe();
         let mut seen = self.changed.subscribe();
@@ -224,7 +224,13 @@ impl Network {
 }
 
 impl Peers for Network {
-    fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
+    fn call(
+        &self,
+        node: &str,
+        method: Method,
+        body: Bytes,
+        within: Duration,
+    ) -> BoxFuture<Result<Bytes, Lost>> {
         let endpoint = self.to(node);
         let from = self.name.clone();
         let endpoint = endpoint.map(|endpoint| (self.serve(&endpoint), endpoint));

@@ -12,7 +12,7 @@ use holdfast_conversation::session::event::{Actor, Event, EventKind, StepState};
 use holdfast_conversation::session::input::{Act, BotAct};
 use holdfast_conversation::session::outbound::{OutboundRequest, Turn};
 use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
 
 use super::super::harness::{accepted, auditor, center, customer, session};
@@ -96,7 +96,7 @@ impl Mock {
 struct MockPort(Arc<Mock>);
 
 impl OutboundPort for MockPort {
-    fn ask(&self, request: Request) -> Pending<Answer> {
+    fn ask(&self, request: Request) -> BoxFuture<Answer> {
         let mock = self.0.clone();
         Box::pin(async move {
             let slow =

@@ -12,7 +12,7 @@ use holdfast_base::types::SessionId;
 use holdfast_store::runtime::{Real, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use parking_lot::Mutex;
@@ -135,7 +135,7 @@ impl StoreLink {
         self.written_heads.lock().iter().any(|key| key.windows(16).any(|part| part == id.0))
     }
 
-    fn once_open<T: Send + 'static>(&self, answer: Pending<T>) -> Pending<T> {
+    fn once_open<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
         let mut cut = self.cut.subscribe();
         Box::pin(async move {
             let answer = answer.await;
@@ -157,7 +157,7 @@ impl Rows for StoreLink {
         self.store.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let heads = batch.mutations.iter().filter_map(|mutation| match mutation {
             Mutation::Put { table: Table::RecordHeads, partition, .. } => Some(partition.clone()),
             _ => None,
@@ -178,7 +178,7 @@ impl Rows for StoreLink {
         })
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.wakeup_reads.fetch_add(usize::from(slice.table == Table::Wakeups), SeqCst);
         let opens = (slice.table == Table::Heads).then(|| slice.partition.clone());
         let answer = self.once_open(self.store.read(slice));
@@ -204,7 +204,7 @@ impl Rows for StoreLink {
         })
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let check = self.once_open(self.store.check_fence(of));
         let mut holding_checks = self.holding_checks.subscribe();
         Box::pin(async move {
@@ -213,7 +213,7 @@ impl Rows for StoreLink {
         })
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.once_open(self.store.fence(of))
     }
 
@@ -223,7 +223,7 @@ impl Rows for StoreLink {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.once_open(self.store.compare_and_set(table, key, expected, value))
     }
 }

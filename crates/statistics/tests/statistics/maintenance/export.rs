@@ -5,7 +5,7 @@ use std::future::{pending, ready};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering::SeqCst};
 
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob as _};
 use holdfast_statistics::export::{Location, NightlyExport};
 use holdfast_store::metrics;
@@ -36,7 +36,7 @@ impl Location for Folder {
         "memory"
     }
 
-    fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>> {
+    fn put(&self, path: &str, content: Vec<u8>) -> BoxFuture<Result<(), String>> {
         if self.is_down.load(SeqCst) {
             self.refusals.fetch_add(1, SeqCst);
             return Box::pin(ready(Err("unavailable".to_owned())));
@@ -46,24 +46,24 @@ impl Location for Folder {
         Box::pin(ready(Ok(())))
     }
 
-    fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>> {
+    fn list(&self, folder: &str) -> BoxFuture<Result<Vec<String>, String>> {
         let files = self.files.lock();
         let names = files.keys().filter_map(|path| Some(path.strip_prefix(folder)?[1..].to_owned()));
         Box::pin(ready(Ok(names.collect())))
     }
 
-    fn delete(&self, path: &str) -> Wait<Result<(), String>> {
+    fn delete(&self, path: &str) -> BoxFuture<Result<(), String>> {
         self.files.lock().remove(path);
         Box::pin(ready(Ok(())))
     }
 }
 
 impl Lease for Folder {
-    fn stamp(&self) -> Wait<i64> {
+    fn stamp(&self) -> BoxFuture<i64> {
         Box::pin(ready(self.stamp.fetch_add(1, SeqCst) + 1))
     }
 
-    fn confirm(&self) -> Wait<()> {
+    fn confirm(&self) -> BoxFuture<()> {
         if !self.is_fenced.load(SeqCst) {
             return Box::pin(ready(()));
         }

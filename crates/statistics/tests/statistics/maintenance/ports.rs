@@ -10,7 +10,7 @@ use holdfast_conversation::session::event::{Actor, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
 use holdfast_statistics::maintenance::MaintenanceTask;
 use holdfast_statistics::stored::read_summary;
 use holdfast_store::runtime::Runtime;
@@ -183,7 +183,7 @@ struct Troublesome {
 }
 
 impl MaintenanceJob for Troublesome {
-    fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let run = self.runs.fetch_add(1, SeqCst);
         let alive = self.alive.clone();
         let stamps = self.first_stamps.clone();

@@ -18,7 +18,7 @@ use holdfast_shard::start;
 use holdfast_shard_api::api::background::{
     Journal, JournalSource, Lease, MaintenanceJob, SourceError, Sourced,
 };
-use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::aggregate::Summary;
 use holdfast_statistics::maintenance::{
     Check, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,
@@ -110,7 +110,7 @@ impl JournalSource for World {
         self.journals.center_version(version)
     }
 
-    fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {
+    fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>> {
         self.journals.agents()
     }
 
@@ -140,11 +140,11 @@ struct TestLease {
 }
 
 impl Lease for TestLease {
-    fn stamp(&self) -> Wait<i64> {
+    fn stamp(&self) -> BoxFuture<i64> {
         Box::pin(ready(self.stamps.lock().draw()))
     }
 
-    fn confirm(&self) -> Wait<()> {
+    fn confirm(&self) -> BoxFuture<()> {
         if self.is_fenced.load(SeqCst) { Box::pin(pending()) } else { Box::pin(ready(())) }
     }
 }

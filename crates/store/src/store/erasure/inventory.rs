@@ -18,9 +18,9 @@ use crate::store::journal::keys;
 use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::row::Stored;
 use crate::store::rows::damage::read_past_damage;
-use crate::store::rows::{Mutation, Page, Pending, ReadError, Row, Rows, Slice, Table};
+use crate::store::rows::{BoxFuture, Mutation, Page, ReadError, Row, Rows, Slice, Table};
 
-type ReadSlice<'a> = &'a (dyn Fn(Slice) -> Pending<Result<Page, ReadError>> + Sync);
+type ReadSlice<'a> = &'a (dyn Fn(Slice) -> BoxFuture<Result<Page, ReadError>> + Sync);
 
 /// The rows and files that are stored for one journal.
 #[derive(Debug)]

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use super::{Page, Pending, ReadError, Row, Slice, Table};
+use super::{BoxFuture, Page, ReadError, Row, Slice, Table};
 
 const DAMAGED: &str = "a row failed authentication";
 
@@ -30,7 +30,7 @@ impl ReadError {
 /// Reads an ascending slice, and returns each damaged row with an empty value, which no codec accepts. It is
 /// for callers that handle a row that cannot be decoded, such as by a quarantine.
 pub(crate) async fn read_past_damage(
-    read: impl Fn(Slice) -> Pending<Result<Page, ReadError>>,
+    read: impl Fn(Slice) -> BoxFuture<Result<Page, ReadError>>,
     mut slice: Slice,
 ) -> Result<Page, ReadError> {
     let mut rows = Vec::new();

@@ -19,7 +19,7 @@ pub mod embedded;
 pub mod fences;
 
 /// A boxed future, so that the traits that return it are object safe.
-pub type Pending<T> = Pin<Box<dyn Future<Output = T> + Send + 'static>>;
+pub type BoxFuture<T> = Pin<Box<dyn Future<Output = T> + Send + 'static>>;
 
 /// The tables of the journal protocol, see `cql/schema.cql`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -266,30 +266,30 @@ pub trait Rows: Send + Sync + 'static {
     }
 
     /// Writes a batch; `Ok` means durable.
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>>;
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>>;
 
     /// Reads a slice, at quorum: it sees every write that reported success before the read began.
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>>;
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>>;
 
     /// Like [`Self::read`], but also finds rows that only one replica has, and makes them visible to later
     /// reads. Fails while any replica is down. The default suits a store without replicas; a wrapper must
     /// forward the call to its inner store.
-    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.read(slice)
     }
 
     /// Like [`Self::read`], but never through Paxos, so it may miss a compare-and-set that has not reported
     /// success. A wrapper must forward the call to its inner store.
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.read(slice)
     }
 
     /// Protocol rule 10: reads the fences of the incarnation and its generation. An error does not count as
     /// clean.
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>>;
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>>;
 
     /// Protocol rule 4: stores the fence of an incarnation; number 0 fences the whole generation.
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>>;
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>>;
 
     /// Atomically replaces a row if it has the `expected` value, where `None` means absent. It is never used
     /// on the message path.
@@ -299,5 +299,5 @@ pub trait Rows: Send + Sync + 'static {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>>;
+    ) -> BoxFuture<Result<Swap, WriteError>>;
 }

@@ -16,7 +16,7 @@ use holdfast_cluster::{Cluster, MemberError, ProposeError};
 use holdfast_core::shard::generation;
 use holdfast_core::shard::membership::HealthWatch;
 use holdfast_core::shard::takeovers::TakeoverLog;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{self, Rows, WriteRejection};
 
@@ -59,7 +59,7 @@ impl ClusterAdmin for RaftAdmin {
         Report { cluster: self.name.clone(), store: Some(self.store()), ..report }
     }
 
-    fn probe(&self) -> Wait<Report> {
+    fn probe(&self) -> BoxFuture<Report> {
         let admin = self.clone();
         Box::pin(async move {
             let read = tokio::select! {
@@ -87,7 +87,7 @@ impl ClusterAdmin for RaftAdmin {
         })
     }
 
-    fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>> {
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, Unable>> {
         let admin = self.clone();
         let node = NodeName::from(node);
         Box::pin(async move {

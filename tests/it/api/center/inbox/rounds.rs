@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 use tokio::sync::{mpsc, oneshot};
@@ -13,7 +13,7 @@ use tokio::sync::{mpsc, oneshot};
 const READS_MAX: usize = 2_048;
 
 tokio::task_local! {
-    static HELD: mpsc::Sender<Pending<()>>;
+    static HELD: mpsc::Sender<BoxFuture<()>>;
 }
 
 /// A store that holds the reads of the task in [`count`].
@@ -24,11 +24,11 @@ pub fn lockstep(rows: Arc<dyn Rows>) -> Arc<dyn Rows> {
 }
 
 impl Rows for Lockstep {
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let read = self.0.read(slice);
         let Ok(held) = HELD.try_with(Clone::clone) else { return read };
         let (sender, result) = oneshot::channel();
-        let complete: Pending<()> = Box::pin(async move { drop(sender.send(read.await)) });
+        let complete: BoxFuture<()> = Box::pin(async move { drop(sender.send(read.await)) });
         assert!(held.try_send(complete).is_ok(), "too many reads at once");
         Box::pin(async move { result.await.expect("a completed read") })
     }
@@ -37,15 +37,15 @@ impl Rows for Lockstep {
         self.0.admits()
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         self.0.write(batch)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.0.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.0.fence(of)
     }
 
@@ -55,14 +55,14 @@ impl Rows for Lockstep {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         self.0.compare_and_set(table, key, expected, value)
     }
 }
 
 /// The result of a request, and the number of reads in each of its rounds.
 pub async fn count<T>(request: impl Future<Output = T>) -> (T, Vec<usize>) {
-    let (sender, mut held) = mpsc::channel::<Pending<()>>(READS_MAX);
+    let (sender, mut held) = mpsc::channel::<BoxFuture<()>>(READS_MAX);
     let mut request = pin!(tokio::task::unconstrained(HELD.scope(sender, request)));
     let mut rounds = Vec::new();
     loop {

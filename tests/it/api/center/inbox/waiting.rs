@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use holdfast::runtime::Runtime;
 use holdfast::runtime::paused::Clock;
-use holdfast::store::rows::Pending;
+use holdfast::store::rows::BoxFuture;
 use holdfast::store::rows::doubles::Memory;
 use holdfast::types::Time;
 
@@ -47,11 +47,11 @@ impl Runtime for Counting {
         self.clock.monotonic()
     }
 
-    fn spawn(&self, task: Pending<()>) {
+    fn spawn(&self, task: BoxFuture<()>) {
         self.clock.spawn(task);
     }
 
-    fn sleep(&self, wait: Duration) -> Pending<()> {
+    fn sleep(&self, wait: Duration) -> BoxFuture<()> {
         self.timers.fetch_add(1, SeqCst);
         self.clock.sleep(wait)
     }

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::limits::POLL_SECONDS;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use serde_json::Value;
 
 use super::clients::prefix_of;
@@ -29,7 +29,7 @@ pub trait Relay: Send + Sync + 'static {
     fn others(&self) -> Vec<String>;
 
     /// Calls [`answer_relayed`] on `node`. Dropping the future cancels the remote call.
-    fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>>;
+    fn ask(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>>;
 }
 
 /// Messages that must be relayed to the node that holds the sender's Bayeux session.

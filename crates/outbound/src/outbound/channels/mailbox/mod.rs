@@ -61,7 +61,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::email::CONTENT_BYTES;
 use holdfast_conversation::session::event::CHANNEL_TEXT_BYTES;
-use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_store::runtime::oneshot;
 use tokio::sync::RwLock;
@@ -110,7 +110,7 @@ struct Polling(Weak<Channels>);
 
 impl MaintenanceJob for Polling {
     /// It needs no fence, because two readers at once are harmless.
-    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+    fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let channels = self.0.upgrade();
         Box::pin(async move {
             let Some(channels) = channels else { return };

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_channels::Reason;
-use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Batch, Mutation, Table};
@@ -75,7 +75,7 @@ impl Tries {
         begun.save(channels, channel).await.then_some(attempt)
     }
 
-    fn save(&self, channels: &Channels, channel: &str) -> Wait<bool> {
+    fn save(&self, channels: &Channels, channel: &str) -> BoxFuture<bool> {
         let value = serde_json::to_vec(self).expect("numbers can be serialized");
         channels.write_tries(channel, UNFINISHED_ROW, value, self.version)
     }
@@ -109,7 +109,7 @@ impl Channels {
         Ok(rows.into_iter().find(|it| it.clustering == row).map(|it| it.value))
     }
 
-    fn write_tries(&self, channel: &str, row: &str, value: Vec<u8>, timestamp: i64) -> Wait<bool> {
+    fn write_tries(&self, channel: &str, row: &str, value: Vec<u8>, timestamp: i64) -> BoxFuture<bool> {
         let put = Mutation::Put {
             table: Table::RecordIndex,
             partition: partition(channel),

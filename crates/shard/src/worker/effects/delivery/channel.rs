@@ -17,7 +17,7 @@ use holdfast_shard_api::api::messaging::delivery::{
 };
 use holdfast_store::store::addresses;
 use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::{Pending, ReadError};
+use holdfast_store::store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
@@ -230,7 +230,7 @@ impl Worker {
         &self,
         at: &Situation<'_>,
         sender: Sender,
-    ) -> Option<Pending<AttemptResult>> {
+    ) -> Option<BoxFuture<AttemptResult>> {
         let next = at.session.next_send()?;
         let conversation = (Arc::new(at.session.clone()), at.state.target.address.clone());
         let restored = self.shared.status.get().restored_at;

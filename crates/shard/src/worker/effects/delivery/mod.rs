@@ -36,7 +36,7 @@ use holdfast_conversation::session::input::{Act, ActRequest, Input};
 use holdfast_conversation::session::{NextSend, Phase, Session, TargetState};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload};
 use holdfast_shard_api::api::outbound::OutboundPort;
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 
 use self::run::{Run, Status};
 use crate::worker::journal::{Journals, OpenJournal, Trigger};
@@ -106,7 +106,7 @@ struct Sender {
 }
 
 impl Sender {
-    fn send(&self, payload: Payload) -> Pending<Outcome> {
+    fn send(&self, payload: Payload) -> BoxFuture<Outcome> {
         self.port.deliver(Attempt {
             session: self.session,
             service: self.service.clone(),

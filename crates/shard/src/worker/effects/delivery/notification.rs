@@ -10,7 +10,7 @@ use holdfast_conversation::session::event::{
 };
 use holdfast_conversation::session::input::Input;
 use holdfast_shard_api::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
-use holdfast_store::store::rows::{Pending, ReadError};
+use holdfast_store::store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
@@ -72,7 +72,7 @@ impl Worker {
         &self,
         at: &Situation<'_>,
         sender: Sender,
-    ) -> Option<Pending<AttemptResult>> {
+    ) -> Option<BoxFuture<AttemptResult>> {
         let state = at.state;
         let source = self.event_source(at.journal);
         let reader = at.session.reader(&Actor::Party(state.target.party?), false).ok();

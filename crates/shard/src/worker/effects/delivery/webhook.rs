@@ -11,7 +11,7 @@ use holdfast_conversation::session::event::{
 use holdfast_conversation::session::input::Input;
 use holdfast_conversation::session::{Phase, Reader};
 use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
-use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::BoxFuture;
 
 use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX};
 use super::run::Run;
@@ -118,7 +118,7 @@ impl Worker {
         at: &Situation<'_>,
         run: &mut Run,
         sender: Sender,
-    ) -> Option<Pending<AttemptResult>> {
+    ) -> Option<BoxFuture<AttemptResult>> {
         let target = &at.state.target;
         let progress = &mut run.webhook;
         if progress.cursor <= at.state.sent_seq {

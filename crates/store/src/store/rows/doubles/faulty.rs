@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 
 use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
 
@@ -37,7 +37,7 @@ struct State {
     committed_reads: usize,
     /// The number of the compare-and-set whose response never arrives.
     hanging_swap: Option<usize>,
-    read_delay: Option<fn() -> Pending<()>>,
+    read_delay: Option<fn() -> BoxFuture<()>>,
 }
 
 /// One client's connection to a store.
@@ -80,7 +80,7 @@ impl<R: Rows + ?Sized> Faulty<R> {
 
     /// Delays every read. On a paused clock, a test can then derive the number of sequential reads from the
     /// elapsed time.
-    pub fn delay_reads(&self, delay: Option<fn() -> Pending<()>>) {
+    pub fn delay_reads(&self, delay: Option<fn() -> BoxFuture<()>>) {
         self.state.lock().read_delay = delay;
     }
 
@@ -155,7 +155,7 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
         if self.state.lock().is_full { Some(WriteRejection::Full) } else { self.inner.admits() }
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let unknown = Err(WriteError::Unknown("injected".into()));
         match self.next_fault(&batch) {
             None => self.inner.write(batch),
@@ -172,7 +172,7 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
         }
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let mut state = self.state.lock();
         state.reads.push(slice.clone());
         let fails = state.reads_until_failure == Some(0);
@@ -190,17 +190,17 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
         })
     }
 
-    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.state.lock().committed_reads += 1;
         self.read(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.state.lock().fence_checks += 1;
         self.inner.check_fence(of)
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.inner.fence(of)
     }
 
@@ -210,7 +210,7 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let mut state = self.state.lock();
         let hangs = state.hanging_swap == Some(state.swaps);
         state.swaps += 1;

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 
 use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Row, Rows, Slice, Swap, Table,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Row, Rows, Slice, Swap, Table,
     WriteError, WriteRejection, tie_break,
 };
 
@@ -87,7 +87,7 @@ impl Rows for Memory {
         None
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         if self.is_down.load(SeqCst) {
             return Box::pin(ready(Err(WriteError::Unknown("the store is down".into()))));
         }
@@ -95,7 +95,7 @@ impl Rows for Memory {
         Box::pin(ready(Ok(())))
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         if self.is_down.load(SeqCst) {
             return Box::pin(ready(Err(ReadError("the store is down".into()))));
         }
@@ -117,13 +117,13 @@ impl Rows for Memory {
         Box::pin(ready(Ok(Page { rows, more })))
     }
 
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let fences = self.fences.lock();
         let is_fenced = fences.contains(&of) || fences.contains(&FenceKey { number: 0, ..of });
         Box::pin(ready(Ok(if is_fenced { FenceState::Fenced } else { FenceState::Clean })))
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.fences.lock().insert(of);
         Box::pin(ready(Ok(())))
     }
@@ -134,7 +134,7 @@ impl Rows for Memory {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let found = self.table(table).remove(&key).map(|(_, value)| value);
         if found != expected {
             return Box::pin(ready(Ok(Swap::Lost(found))));

@@ -29,7 +29,7 @@ use self::queue::{Queue, Weight};
 use self::reader::Read;
 use self::rewrite::DraftSlot;
 use super::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection, fences,
 };
 
@@ -385,7 +385,7 @@ impl Rows for Embedded {
         is_full.then_some(WriteRejection::Full)
     }
 
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let fits = |change: &Mutation| match change {
             Mutation::Put { partition, .. }
             | Mutation::Delete { partition, .. }
@@ -402,7 +402,7 @@ impl Rows for Embedded {
         })
     }
 
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         assert!(key::fits(&slice.partition), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
         self.shared.stats.reads.fetch_add(1, Ordering::Relaxed);
@@ -414,13 +414,13 @@ impl Rows for Embedded {
     }
 
     /// Served from memory, because no other process can write a fence to this store.
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let fences = self.shared.fences.read();
         let fenced = fences.contains(&of) || fences.contains(&FenceKey { number: 0, ..of });
         Box::pin(std::future::ready(Ok(if fenced { FenceState::Fenced } else { FenceState::Clean })))
     }
 
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.write(Batch { mutations: fences::mutations(of) })
     }
 
@@ -430,7 +430,7 @@ impl Rows for Embedded {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<Swap, WriteError>> {
         let is_claimed =
             matches!(table, Table::Cluster | Table::Config | Table::ChannelAddresses | Table::Privacy);
         assert!(is_claimed, "this table does not support compare-and-set");

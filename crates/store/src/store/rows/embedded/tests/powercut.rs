@@ -13,7 +13,7 @@ use super::history::{At, History, Sent};
 use crate::store::rows::contract::{delete_at, put_at, whole};
 use crate::store::rows::embedded::writer::{Step, Writer};
 use crate::store::rows::embedded::{Embedded, Options, Shared, flusher, reader};
-use crate::store::rows::{Batch, Mutation, Page, Pending, Rows, Table, WriteError};
+use crate::store::rows::{Batch, BoxFuture, Mutation, Page, Rows, Table, WriteError};
 
 const PARTITIONS: u64 = 3;
 const TABLES: [Table; 2] = [Table::Journal, Table::ActiveSessions];
@@ -22,7 +22,7 @@ pub(super) fn options() -> Options {
     Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") }
 }
 
-type Waiting = Vec<(Pending<Result<(), WriteError>>, Vec<Sent>)>;
+type Waiting = Vec<(BoxFuture<Result<(), WriteError>>, Vec<Sent>)>;
 
 /// A partition as a reader saw it.
 type Shown = (Table, u8, BTreeMap<u8, u64>);
