@@ -43,49 +43,46 @@ use self::routes::layers::{around, around_ops};
 use self::routes::{admin, customer, gms, openapi, pages, providers};
 
 /// The public listener: customers, and nothing else.
-pub fn public(shared: Arc<ApiState>) -> Router {
+pub fn public(state: Arc<ApiState>) -> Router {
     let routes = openapi::documented(Surface::Public);
-    let routes = match shared.file_relay.get() {
-        Some(_) => routes.route_layer(middleware::from_fn_with_state(
-            Arc::clone(&shared),
-            policy::files::relay::intercept,
-        )),
+    let routes = match state.file_relay.get() {
+        Some(_) => routes
+            .route_layer(middleware::from_fn_with_state(Arc::clone(&state), policy::files::relay::intercept)),
         None => routes,
     };
     let routes = routes.merge(providers::webhook_routes()).merge(pages::public()).fallback(gms::serve);
-    let cross_origin = middleware::from_fn_with_state(Arc::clone(&shared), gms::cross_origin);
-    around(routes, Surface::Public, shared).layer(cross_origin)
+    let cross_origin = middleware::from_fn_with_state(Arc::clone(&state), gms::cross_origin);
+    around(routes, Surface::Public, state).layer(cross_origin)
 }
 
 /// The routes that a node serves to edges: the public file routes, which require a customer token, and the
 /// providers' webhooks and the current session, which require signatures.
-pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
+pub fn files_of_edges(state: Arc<ApiState>) -> Router {
     let routes = Router::from(customer::files::routes().merge(customer::current::routes()))
         .merge(providers::webhook_routes());
-    around(routes.fallback(gms::serve_files), Surface::Public, shared)
+    around(routes.fallback(gms::serve_files), Surface::Public, state)
 }
 
 /// The staff listener: agents, supervisors, integrations. `frame_ancestors` may embed the desk.
-pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestors: &[String]) -> Router {
-    let routes = authenticated(openapi::documented(Surface::Staff), &shared);
+pub fn staff(state: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestors: &[String]) -> Router {
+    let routes = authenticated(openapi::documented(Surface::Staff), &state);
     let routes = routes.merge(pages::staff(frame_ancestors)).fallback(no_route);
-    let routes =
-        routes.layer(middleware::from_fn_with_state(Arc::clone(&shared), admin::config::hide_if_off));
-    around(routes, Surface::Staff, shared).layer(Extension(policy::Backend::new(router)))
+    let routes = routes.layer(middleware::from_fn_with_state(Arc::clone(&state), admin::config::hide_if_off));
+    around(routes, Surface::Staff, state).layer(Extension(policy::Backend::new(router)))
 }
 
 /// The admin API of the ops listener.
-pub fn admin(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
-    let routes = authenticated(openapi::admin_on_ops(), &shared).fallback(no_route);
-    around_ops(routes, shared).layer(Extension(policy::Backend::new(router)))
+pub fn admin(state: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
+    let routes = authenticated(openapi::admin_on_ops(), &state).fallback(no_route);
+    around_ops(routes, state).layer(Extension(policy::Backend::new(router)))
 }
 
 /// Authenticates the caller, and then requires the role admin for the admin API.
-fn authenticated(routes: Router<Arc<ApiState>>, shared: &Arc<ApiState>) -> Router<Arc<ApiState>> {
+fn authenticated(routes: Router<Arc<ApiState>>, state: &Arc<ApiState>) -> Router<Arc<ApiState>> {
     routes
-        .route_layer(middleware::from_fn_with_state(Arc::clone(&shared.runtime), http::limiter::take_turns))
-        .route_layer(middleware::from_fn_with_state(Arc::clone(shared), admin::guard::require_admin))
-        .route_layer(middleware::from_fn_with_state(Arc::clone(shared), policy::access::guard::enforce))
+        .route_layer(middleware::from_fn_with_state(Arc::clone(&state.runtime), http::limiter::take_turns))
+        .route_layer(middleware::from_fn_with_state(Arc::clone(state), admin::guard::require_admin))
+        .route_layer(middleware::from_fn_with_state(Arc::clone(state), policy::access::guard::enforce))
 }
 
 async fn no_route() -> Problem {

@@ -114,7 +114,7 @@ pub(crate) enum OrEmail<T> {
 
 /// An email whose files are still unread.
 pub(crate) struct EmailRequest {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     fields: WholeEmail,
     files: EmailFiles,
 }
@@ -136,13 +136,13 @@ pub(crate) struct Outgoing {
 impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for OrEmail<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+    async fn from_request(request: Request, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let Some(boundary) = multipart::boundary(request.headers()) else {
             return body::read_json(request, WIRE_BYTES).await.map(Self::Json);
         };
-        let (json, files) = Box::pin(EmailFiles::read(shared.clone(), boundary, request.into_body())).await?;
+        let (json, files) = Box::pin(EmailFiles::read(state.clone(), boundary, request.into_body())).await?;
         let fields = body::decode(json.as_bytes(), true, JsonLimits::DEFAULT)?;
-        Ok(Self::Email(Box::new(EmailRequest { shared: shared.clone(), fields, files })))
+        Ok(Self::Email(Box::new(EmailRequest { state: state.clone(), fields, files })))
     }
 }
 
@@ -266,7 +266,7 @@ impl EmailRequest {
         route: Route,
         channel: Option<&str>,
     ) -> Result<Outgoing, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let is_chat = self.files.is_chat;
         self.fields.check_route(route, is_chat)?;
         self.fields.check_medium(is_chat)?;
@@ -305,24 +305,24 @@ impl EmailRequest {
         session: SessionId,
         key: Key,
     ) -> Result<Response, Problem> {
-        let (shared, text) = (self.shared.clone(), self.text());
+        let (state, text) = (self.state.clone(), self.text());
         let (after, is_unguarded) = (self.fields.after.map(Seq), self.fields.unless_answered != Some(true));
         let (rich, reply_to) = (rich(self.fields.content.take(), None)?, self.fields.reply_to.map(Seq));
         let who = caller.acting(Permission::Write)?;
-        let id = key.id(&shared, None)?;
-        let summary = shared.sessions().summary(who.clone(), session).await?;
+        let id = key.id(&state, None)?;
+        let summary = state.sessions().summary(who.clone(), session).await?;
         let Outgoing { mut email, files } =
             self.prepare(&caller, Route::Reply, summary.head.channel.as_deref()).await?;
         let storing = files.store(&who, session, &summary.head.service);
         let attached = if files.is_uploading() {
-            announced(&shared, (&who, session, &id), storing).await
+            announced(&state, (&who, session, &id), storing).await
         } else {
             storing.await
         }?;
         email.files.clone_from(&attached.notices);
         let act = Act::Reply { text, rich, reply_to, cc: None, is_unguarded, email: Some(email) };
         let request = ActRequest { by: who.by.clone(), id: id.clone(), after, act };
-        let result = shared.sessions().perform(who, session, request).await;
+        let result = state.sessions().perform(who, session, request).await;
         attached.settle(&result).await;
         Ok(Json(Written::new(&id, None, &result?)).into_response())
     }

@@ -37,13 +37,13 @@ pub struct Author<const STAFF: bool> {
 impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self> {
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self> {
         if !STAFF {
-            let customer = Customer::from_request_parts(parts, shared).await?;
+            let customer = Customer::from_request_parts(parts, state).await?;
             return Ok(Self { who: customer.who(), staff: None, session: customer.session });
         }
-        let caller = Caller::from_request_parts(parts, shared).await?;
-        let Session(session) = Session::from_request_parts(parts, shared).await?;
+        let caller = Caller::from_request_parts(parts, state).await?;
+        let Session(session) = Session::from_request_parts(parts, state).await?;
         let who = caller.acting(Permission::Write)?;
         Ok(Self { who, staff: Some(caller), session })
     }
@@ -55,17 +55,17 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
         (status = 410, description = "session_closed or session_stopped"),
         (status = 503, description = "unknown: retry the request")))]
 pub async fn perform<const STAFF: bool, B: ActBody>(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<STAFF>,
     key: Key,
     Body(body): Body<B>,
 ) -> Result {
     let Write { id, after, act } = body.into_write();
-    let id = key.id(&shared, id.as_deref())?;
+    let id = key.id(&state, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
-    let act = if STAFF { resolve_target(&shared.center(), &author.who, act?)? } else { act? };
+    let act = if STAFF { resolve_target(&state.center(), &author.who, act?)? } else { act? };
     let late = author.staff.zip(Correction::late(&act)).map(|(caller, late)| (caller, late, id.clone()));
-    match (ops::write(&shared, author.who, author.session, (id, after), act).await, late) {
+    match (ops::write(&state, author.who, author.session, (id, after), act).await, late) {
         (Err(problem), Some((caller, late, id))) if problem.code == Code::SessionStopped => {
             let receipt = Box::pin(caller.amend(author.session, id.clone(), late)).await?;
             Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -76,13 +76,13 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
 
 /// Staff send a message as JSON, or a whole email as a form.
 pub(super) async fn staff_send(
-    shared: SharedState,
+    state: SharedState,
     author: Author<true>,
     key: Key,
     body: OrEmail<bodies::Send>,
 ) -> Result {
     match body {
-        OrEmail::Json(body) => perform::<true, bodies::Send>(shared, author, key, Body(body)).await,
+        OrEmail::Json(body) => perform::<true, bodies::Send>(state, author, key, Body(body)).await,
         OrEmail::Email(email) => {
             let caller = author.staff.ok_or(Code::NotAllowed)?;
             Box::pin(email.reply(caller, author.session, key)).await
@@ -94,28 +94,28 @@ pub(super) async fn staff_send(
 #[utoipa::path(post, path = "/v1/sessions/{session}/typing", operation_id = "typing", tag = "writing",
     request_body = bodies::Typing, responses((status = 204)))]
 pub async fn customer_typing(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<false>,
     body: Body<bodies::Typing>,
 ) -> Result {
-    typing(&shared, author.who, author.session, body.0).await
+    typing(&state, author.who, author.session, body.0).await
 }
 
 /// Send a typing indicator
 #[utoipa::path(post, path = "/v1/sessions/{session}/typing", operation_id = "typing", tag = "writing",
     request_body = bodies::Typing, responses((status = 204)))]
 pub async fn staff_typing(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<true>,
     body: Body<bodies::Typing>,
 ) -> Result {
-    typing(&shared, author.who, author.session, body.0).await
+    typing(&state, author.who, author.session, body.0).await
 }
 
-async fn typing(shared: &ApiState, who: Principal, session: SessionId, body: bodies::Typing) -> Result {
+async fn typing(state: &ApiState, who: Principal, session: SessionId, body: bodies::Typing) -> Result {
     let act = Act::Typing { on: body.on.unwrap_or(true), preview: body.preview };
     let request = ActRequest { by: who.by.clone(), id: MessageId("typing".into()), after: None, act };
-    match shared.sessions().ask(who, session, request).await {
+    match state.sessions().ask(who, session, request).await {
         // An indicator over the rate limit is dropped silently.
         Ok(_) | Err(RequestError::Rejected(Rejection::TooFast { .. })) => {
             Ok(StatusCode::NO_CONTENT.into_response())
@@ -128,15 +128,15 @@ async fn typing(shared: &ApiState, who: Principal, session: SessionId, body: bod
 #[utoipa::path(post, path = "/v1/sessions/{session}/parties/{party}/remove", tag = "writing",
     request_body = bodies::Bare, params(("party" = u32, Path)), responses((status = 200, body = Written)))]
 pub async fn remove(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<true>,
     Party(party): Party,
     key: Key,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
-    let id = key.id(&shared, body.id.as_deref())?;
-    let written = ops::write(&shared, author.who, author.session, (id, None), Act::Remove { party }).await?;
-    if let Some(log) = shared.decisions.get() {
+    let id = key.id(&state, body.id.as_deref())?;
+    let written = ops::write(&state, author.who, author.session, (id, None), Act::Remove { party }).await?;
+    if let Some(log) = state.decisions.get() {
         log.record(&Decision::PartyRemoved { session: author.session, party }).await;
     }
     Ok(written)
@@ -147,15 +147,15 @@ pub async fn remove(
     params(("consult" = u64, Path, description = "The seq of the `consult_requested` event.")),
     responses((status = 200, body = Written), (status = 404, description = "no_consult")))]
 pub async fn end_consult(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<true>,
     params: RawPathParams,
     key: Key,
 ) -> Result {
     let text = params.iter().find(|(name, _)| *name == "consult").map(|(_, text)| text);
     let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
-    let id = key.id(&shared, None)?;
-    ops::write(&shared, author.who, author.session, (id, None), Act::EndConsult { consult }).await
+    let id = key.id(&state, None)?;
+    ops::write(&state, author.who, author.session, (id, None), Act::EndConsult { consult }).await
 }
 
 /// Send a failed message to the channel again
@@ -166,15 +166,15 @@ pub async fn end_consult(
     responses((status = 200, body = Written), (status = 404, description = "no_message or no_channel"),
         (status = 409, description = "not_failed, reply_window_closed or opted_out")))]
 pub async fn resend(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<true>,
     params: RawPathParams,
     key: Key,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let act = Act::Resend { seq: message_seq(&params)? };
-    let id = key.id(&shared, body.id.as_deref())?;
-    ops::write(&shared, author.who, author.session, (id, None), act).await
+    let id = key.id(&state, body.id.as_deref())?;
+    ops::write(&state, author.who, author.session, (id, None), act).await
 }
 
 /// Retract one of your own messages
@@ -186,15 +186,15 @@ pub async fn resend(
     responses((status = 200, body = Written), (status = 404, description = "no_message"),
         (status = 409, description = "already_sent"), (status = 410, description = "retract_expired")))]
 pub async fn retract(
-    State(shared): SharedState,
+    State(state): SharedState,
     author: Author<true>,
     params: RawPathParams,
     key: Key,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let act = Act::Retract { seq: message_seq(&params)? };
-    let id = key.id(&shared, body.id.as_deref())?;
-    ops::write(&shared, author.who, author.session, (id, None), act).await
+    let id = key.id(&state, body.id.as_deref())?;
+    ops::write(&state, author.who, author.session, (id, None), act).await
 }
 
 /// The message in the path of a messaging act.
@@ -207,32 +207,32 @@ fn message_seq(params: &RawPathParams) -> Result<Seq> {
 #[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", request_body = bodies::Offer,
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
 pub async fn accept(
-    State(shared): SharedState,
+    State(state): SharedState,
     caller: Caller,
     Path(reservation): Path<String>,
     key: Key,
     Body(body): Body<bodies::Offer>,
 ) -> Result {
     let reservation = acts::reservation(Some(&reservation))?;
-    respond_to_offer(&shared, caller, key, body, Act::Accept { reservation }).await
+    respond_to_offer(&state, caller, key, body, Act::Accept { reservation }).await
 }
 
 /// Decline an offer
 #[utoipa::path(post, path = "/v1/offers/{reservation}/decline", tag = "offers", request_body = bodies::Offer,
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
 pub async fn decline(
-    State(shared): SharedState,
+    State(state): SharedState,
     caller: Caller,
     Path(reservation): Path<String>,
     key: Key,
     Body(body): Body<bodies::Offer>,
 ) -> Result {
     let reservation = acts::reservation(Some(&reservation))?;
-    respond_to_offer(&shared, caller, key, body, Act::Decline { reservation }).await
+    respond_to_offer(&state, caller, key, body, Act::Decline { reservation }).await
 }
 
 async fn respond_to_offer(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     caller: Caller,
     key: Key,
     body: bodies::Offer,
@@ -241,8 +241,8 @@ async fn respond_to_offer(
     caller.agent()?;
     let session = SessionId::parse(&body.session)
         .ok_or_else(|| Problem { field: Some("session".into()), ..Code::NoSession.into() })?;
-    let id = key.id(shared, body.id.as_deref())?;
-    ops::write(shared, caller.acting(Permission::Connect)?, session, (id, None), act).await
+    let id = key.id(state, body.id.as_deref())?;
+    ops::write(state, caller.acting(Permission::Connect)?, session, (id, None), act).await
 }
 
 /// Send the deferred response to a bot turn that was accepted with `202`
@@ -251,7 +251,7 @@ async fn respond_to_offer(
 #[utoipa::path(post, path = "/v1/turns/{turn}", tag = "work", request_body = bodies::BotTurn,
     responses((status = 200, body = Written)))]
 pub async fn turn(
-    State(shared): SharedState,
+    State(state): SharedState,
     Path(turn): Path<String>,
     caller: Caller,
     key: Key,
@@ -260,9 +260,9 @@ pub async fn turn(
     let who = caller.acting(Permission::Write)?;
     let invalid = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
     let (session, party, seq) = parse_turn(&turn).ok_or_else(invalid)?;
-    let id = key.id(&shared, None)?;
+    let id = key.id(&state, None)?;
     let (acts, done) = body.acts()?;
-    ops::write(&shared, who, session, (id, None), Act::Turn { party, seq, acts, done }).await
+    ops::write(&state, who, session, (id, None), Act::Turn { party, seq, acts, done }).await
 }
 
 /// Parses `SESSION.PARTY.SEQ[.RESTORE]`.

@@ -15,7 +15,7 @@ use crate::policy::ApiState;
 
 /// Submits an act, and responds with its receipt once it is published.
 pub async fn write(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     who: Principal,
     session: SessionId,
     id: (MessageId, Option<u64>),
@@ -23,8 +23,8 @@ pub async fn write(
 ) -> Result<Response, Problem> {
     let (id, after) = id;
     let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
-    let sent = Sent::begin(&shared.runtime).with_id(&id);
-    let result = shared.sessions().perform(who, session, request).await.map_err(Problem::from);
+    let sent = Sent::begin(&state.runtime).with_id(&id);
+    let result = state.sessions().perform(who, session, request).await.map_err(Problem::from);
     sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())

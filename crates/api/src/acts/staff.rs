@@ -17,7 +17,7 @@ pub fn require_writer(who: &Principal) -> Result<(), Problem> {
 /// The act with which a staff member joins a session. Only a supervisor may join silently.
 pub fn join_act(
     who: &Principal,
-    shared: &ApiState,
+    state: &ApiState,
     r#as: &str,
     audience: Option<&str>,
 ) -> Result<Act, Problem> {
@@ -31,7 +31,7 @@ pub fn join_act(
     };
     let audience = acts::audience(None, audience)?;
     let silent = audience == Audience::Supervisors;
-    let center = shared.center();
+    let center = state.center();
     let known = center.agents.get(agent);
     Rights::new(&center, who).require(needs)?;
     if silent && role != Role::Supervisor {

@@ -124,7 +124,7 @@ pub struct Asked {
 /// One WebSocket's state.
 #[derive(Debug)]
 pub struct Connection {
-    pub(super) shared: Arc<ApiState>,
+    pub(super) state: Arc<ApiState>,
     pub(super) peer: Peer,
     pub(super) mailbox: Mailbox,
     pub(super) asked: VecDeque<Asked>,
@@ -191,7 +191,7 @@ impl RareTurns<'_> {
 /// arguments are boxed, because a future reserves space for its arguments for its whole lifetime.
 pub fn serve(
     mut socket: Box<WebSocket>,
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     peer: Peer,
     first: Seq,
 ) -> impl Future<Output = ()> {
@@ -200,7 +200,7 @@ pub fn serve(
         let _counted = Counted::open(if peer.only.is_some() { "public" } else { "staff" });
         let (mailbox, mut inbox) = Inbox::open();
         let mut connection = Connection {
-            shared: Arc::clone(&shared),
+            state: Arc::clone(&state),
             // Moving the box into a temporary frees its allocation now, instead of when the socket closes.
             peer: *std::convert::identity(peer),
             mailbox,
@@ -220,7 +220,7 @@ pub fn serve(
         // unresponsive client.
         drop(inbox);
         drop(connection);
-        socket::close(&mut socket, end, &shared).await;
+        socket::close(&mut socket, end, &state).await;
     }
 }
 
@@ -247,15 +247,15 @@ impl Connection {
     pub(super) fn attach_agent(&mut self) {
         if let Some(at) = &mut self.peer.agent {
             at.side.again();
-            jobs::attach_agent(&self.jobs, &self.shared, at, self.mailbox.clone());
+            jobs::attach_agent(&self.jobs, &self.state, at, self.mailbox.clone());
         }
     }
 
     async fn run(&mut self, socket: &mut WebSocket, inbox: &mut Inbox) -> End {
-        let runtime = Arc::clone(&self.shared.runtime);
-        let shared = Arc::clone(&self.shared);
-        let leaving = std::pin::pin!(shared.streams.sockets.draining());
-        let stopping = std::pin::pin!(shared.streams.ended());
+        let runtime = Arc::clone(&self.state.runtime);
+        let state = Arc::clone(&self.state);
+        let leaving = std::pin::pin!(state.streams.sockets.draining());
+        let stopping = std::pin::pin!(state.streams.ended());
         let mut last_frame_at = runtime.monotonic();
         let mut rare =
             RareTurns { leaving, stopping, timer: runtime.sleep(self.pause()), lapsed: self.lapsed() };
@@ -294,7 +294,7 @@ impl Connection {
     /// Completes when the staff member's credential becomes invalid or their rights change.
     fn lapsed(&self) -> BoxFuture<Lapse> {
         match self.peer.grant.clone() {
-            Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.shared))),
+            Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.state))),
             None => Box::pin(std::future::pending()),
         }
     }
@@ -304,7 +304,7 @@ impl Connection {
         // `select!` picks randomly among ready branches, so another branch can win after the grant has
         // lapsed. Check the grant on every turn.
         let grant = self.peer.grant.as_ref();
-        let lapse = grant.and_then(|grant| grant.recheck(&self.shared, &mut self.granted_under).err());
+        let lapse = grant.and_then(|grant| grant.recheck(&self.state, &mut self.granted_under).err());
         match lapse.map_or(turn, Turn::Lapsed) {
             Turn::Delivery(first) => self.drain(first, inbox),
             Turn::Done(done) => self.done(*done),
@@ -323,10 +323,10 @@ impl Connection {
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
         if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.
-            let checked = Box::pin(recipient.check(&self.shared)).await;
+            let checked = Box::pin(recipient.check(&self.state)).await;
             checked.map_err(|it| if it.code == Code::TokenExpired { End::Token } else { End::Resume })?;
         }
-        let written = socket::write(socket, &mut self.out.frames, &self.shared).await;
+        let written = socket::write(socket, &mut self.out.frames, &self.state).await;
         self.out.shrink();
         written
     }
@@ -361,7 +361,7 @@ impl Connection {
     /// Starts closing the socket. The socket normally waits for its pending responses first. An isolated node
     /// gets no responses, so it closes the socket at once.
     fn stop(&mut self) -> Result<(), End> {
-        let isolated = !self.shared.streams.stopping.is_cancelled();
+        let isolated = !self.state.streams.stopping.is_cancelled();
         if isolated { Err(End::Resume) } else { self.leave(Leaving::Stopping) }
     }
 
@@ -380,13 +380,13 @@ impl Connection {
         match self.leaving {
             Leaving::No => {}
             Leaving::Soon => {
-                let runtime = &*self.shared.runtime;
-                return self.shared.streams.sockets.until_turn(runtime, runtime.random());
+                let runtime = &*self.state.runtime;
+                return self.state.streams.sockets.until_turn(runtime, runtime.random());
             }
             Leaving::GoodbyeSent => return Duration::from_millis(GOODBYE_WITHIN),
             Leaving::Stopping => return Duration::from_millis(CLOSE_WITHIN),
         }
-        let left = self.peer.expires.map(|expires| expires.since(self.shared.runtime.patient()).max(1));
+        let left = self.peer.expires.map(|expires| expires.since(self.state.runtime.patient()).max(1));
         Duration::from_millis(left.unwrap_or(PING_EVERY).min(PING_EVERY))
     }
 
@@ -401,7 +401,7 @@ impl Connection {
             return Err(End::Gone);
         }
         self.renew();
-        if self.peer.expires.is_some_and(|expires| expires <= self.shared.runtime.patient()) {
+        if self.peer.expires.is_some_and(|expires| expires <= self.state.runtime.patient()) {
             return Err(End::Token);
         }
         self.out.frames.push(Message::Ping(bytes::Bytes::new()));
@@ -416,11 +416,11 @@ impl Connection {
         let Some(renewal) = at.renewal.filter(|renewal| renewal.is_short && expires < renewal.until) else {
             return;
         };
-        if expires.since(self.shared.runtime.now()) > RENEWED_BEFORE {
+        if expires.since(self.state.runtime.now()) > RENEWED_BEFORE {
             return;
         }
-        if let Ok(next) = issue_token(&self.shared, &at.side.agent, &at.side.device, renewal) {
-            self.peer.expires = Some(renewal.expires(self.shared.runtime.now()));
+        if let Ok(next) = issue_token(&self.state, &at.side.agent, &at.side.device, renewal) {
+            self.peer.expires = Some(renewal.expires(self.state.runtime.now()));
             let token = RenewedToken { token: next.token, expires_at: next.expires_at };
             self.out.push_staff(&StaffServerFrame::Token { token });
         }
@@ -433,7 +433,7 @@ impl Connection {
                 // The audit outcome is `Requested` instead of `Done`, because the session's owner has not
                 // checked access yet.
                 let event = Event::new(actor_name(&self.peer.who.by), EVENTS_READ).object(session);
-                self.shared.audit_hourly(&event, Outcome::Requested);
+                self.state.audit_hourly(&event, Outcome::Requested);
             }
             if from > Seq(0) && self.watches.are_many() {
                 return self.resume(session);
@@ -445,7 +445,7 @@ impl Connection {
     /// Subscribes to a session, or subscribes again.
     pub(super) fn attach(&self, session: SessionId, from: Seq, tries: u8) {
         let reply = (self.mailbox.clone(), tries);
-        jobs::attach(&self.jobs, &self.shared, self.peer.who.clone(), (session, from), reply);
+        jobs::attach(&self.jobs, &self.state, self.peer.who.clone(), (session, from), reply);
     }
 
     /// The session id to put in a frame; `None` on a customer's socket, which has only one session.
@@ -462,7 +462,7 @@ impl Connection {
 impl Drop for Connection {
     fn drop(&mut self) {
         for session in self.watches.sessions() {
-            self.shared.sessions().detach(session, &self.mailbox);
+            self.state.sessions().detach(session, &self.mailbox);
         }
         if let Some(at) = &self.peer.agent {
             at.roster.detach_agent(&at.side.agent, &self.mailbox);

@@ -57,13 +57,13 @@ impl Connection {
             }
             Delivery::Alert(woken) => {
                 if let Some(mut alert) = self.peer.agent.as_mut().and_then(|at| at.side.alert(&woken)) {
-                    alert.nick.take_if(|_| Rights::new(&self.shared.center(), &self.peer.who).is_bot());
+                    alert.nick.take_if(|_| Rights::new(&self.state.center(), &self.peer.who).is_bot());
                     self.out.push_staff(&StaffServerFrame::Alert { alert });
                 }
             }
-            Delivery::AgentEnded => match self.shared.resubscribe_delay(0) {
+            Delivery::AgentEnded => match self.state.resubscribe_delay(0) {
                 Duration::ZERO => self.attach_agent(),
-                delay => self.jobs.push(Box::pin(self.shared.runtime.sleep(delay).map(|()| Done::AgentDue))),
+                delay => self.jobs.push(Box::pin(self.state.runtime.sleep(delay).map(|()| Done::AgentDue))),
             },
         }
         Ok(())
@@ -79,7 +79,7 @@ impl Connection {
             let asked = (tag, self.asked[at].session, *request);
             return jobs::meet_demand(
                 &self.jobs,
-                &self.shared,
+                &self.state,
                 self.peer.who.clone(),
                 asked,
                 (**demand).clone(),
@@ -117,7 +117,7 @@ impl Connection {
     }
 
     fn event(&mut self, session: SessionId, event: &Event) {
-        if self.watches.passes(session, event.seq, self.shared.runtime.monotonic()) {
+        if self.watches.passes(session, event.seq, self.state.runtime.monotonic()) {
             if let (EventKind::Stopped { .. }, Some(at)) = (&event.what, &mut self.peer.agent) {
                 at.side.stopped(session);
             }
@@ -150,11 +150,11 @@ impl Connection {
         let last = watch.last;
         let tries = watch.tries;
         let moved = watch.moved;
-        match self.shared.resubscribe_delay(moved) {
+        match self.state.resubscribe_delay(moved) {
             Duration::ZERO => self.attach(session, last, tries),
             wait => {
                 watch.rests = true;
-                jobs::delay(&self.jobs, &self.shared, session, wait);
+                jobs::delay(&self.jobs, &self.state, session, wait);
             }
         }
     }
@@ -172,7 +172,7 @@ impl Connection {
 
     fn end_watch(&mut self, session: SessionId) -> Result<(), End> {
         self.watches.end(session);
-        self.shared.sessions().stream_ended(session, &self.mailbox);
+        self.state.sessions().stream_ended(session, &self.mailbox);
         if self.peer.only.is_some() {
             return Err(End::Over);
         }
@@ -205,7 +205,7 @@ impl Connection {
     fn attached(&mut self, session: SessionId, result: Result<Seq, RequestError>) -> Result<(), End> {
         let Some(watch) = self.watches.get(session) else {
             // The client stopped watching the session in the meantime, so cancel the subscription.
-            self.shared.sessions().detach(session, &self.mailbox);
+            self.state.sessions().detach(session, &self.mailbox);
             return Ok(());
         };
         let last = watch.last;
@@ -215,13 +215,13 @@ impl Connection {
                 watch.tries = 0;
             }
             Err(RequestError::Behind) => {
-                jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
+                jobs::page(&self.jobs, &self.state, self.peer.who.clone(), session, last);
             }
             Err(
                 RequestError::Rejected(Rejection::Stopped | Rejection::Closed) | RequestError::Quarantined,
             ) => {
                 watch.ending = true;
-                jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
+                jobs::page(&self.jobs, &self.state, self.peer.who.clone(), session, last);
             }
             // The client has more events than the node that responded. That node may be a former owner that
             // has not yet noticed its eviction, so retry.
@@ -251,7 +251,7 @@ impl Connection {
         let last = watch.last;
         let ending = watch.ending;
         if page.more {
-            jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
+            jobs::page(&self.jobs, &self.state, self.peer.who.clone(), session, last);
         } else if ending {
             return self.end_watch(session);
         } else {
@@ -307,7 +307,7 @@ impl Connection {
                     let purpose = held.map(|held| held.terms.purpose).unwrap_or_default();
                     jobs::offer(
                         &self.jobs,
-                        &self.shared,
+                        &self.state,
                         self.peer.who.clone(),
                         (session, purpose),
                         reservation,

@@ -101,7 +101,7 @@ impl Connection {
         match what {
             What::Board => {
                 let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
-                self.shared.audit_hourly(&event, Outcome::Done);
+                self.state.audit_hourly(&event, Outcome::Done);
                 at.follows.board = Some(Board { number, parts: frame.parts.clone(), shown: None });
                 jobs::board(&self.jobs, number, at.board.overview(), true);
             }
@@ -118,7 +118,7 @@ impl Connection {
                     return Err(Problem::too_many("followed agents", AGENTS));
                 }
                 at.follows.agents.insert(agent.clone(), Followed { number, sessions: BTreeMap::new() });
-                jobs::followed(&self.jobs, &self.shared, at, (number, agent), false);
+                jobs::followed(&self.jobs, &self.state, at, (number, agent), false);
             }
         }
         Ok(())
@@ -146,17 +146,17 @@ impl Connection {
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
         let now = seen.borrow().clone();
         if let Some((hash, text)) =
-            board_frame(&self.shared, &at.board, &now, &self.peer.who, board.parts.as_ref())
+            board_frame(&self.state, &at.board, &now, &self.peer.who, board.parts.as_ref())
             && board.shown.replace(hash) != Some(hash)
         {
-            let pause = self.shared.boards.pause_after(text.len(), self.shared.runtime.monotonic());
+            let pause = self.state.boards.pause_after(text.len(), self.state.runtime.monotonic());
             self.out.frames.push(Message::Text(text));
             if let Some(pause) = pause {
-                return jobs::board_after(&self.jobs, number, seen, self.shared.runtime.sleep(pause));
+                return jobs::board_after(&self.jobs, number, seen, self.state.runtime.sleep(pause));
             }
         }
         let changed =
-            |shown| team_board_changed(&self.shared, &at.board, &self.peer.who, board.parts.as_ref(), shown);
+            |shown| team_board_changed(&self.state, &at.board, &self.peer.who, board.parts.as_ref(), shown);
         match board.shown.and_then(changed) {
             Some(changed) => jobs::board_after(&self.jobs, number, seen, changed),
             None => jobs::board(&self.jobs, number, seen, false),
@@ -184,7 +184,7 @@ impl Connection {
             });
             news.extend(has.into_iter().filter(|session| !followed.sessions.contains_key(session)));
         }
-        jobs::followed(&self.jobs, &self.shared, at, (number, agent.clone()), true);
+        jobs::followed(&self.jobs, &self.state, at, (number, agent.clone()), true);
         gone.into_iter().for_each(|(session, joined)| self.part(&agent, session, joined));
         news.into_iter().for_each(|session| self.join_for(&agent, session));
     }
@@ -199,11 +199,11 @@ impl Connection {
         if self.watches.is_full() {
             return;
         }
-        let Ok(act) = join_act(&self.peer.who, &self.shared, "supervisor", Some("supervisors")) else {
+        let Ok(act) = join_act(&self.peer.who, &self.state, "supervisor", Some("supervisors")) else {
             return;
         };
         self.mark(agent, session, Joined::Asked);
-        let id = self.shared.draw_id();
+        let id = self.state.draw_id();
         self.submit_as(session, &id, None, act, Some(agent.clone()));
     }
 
@@ -228,7 +228,7 @@ impl Connection {
             Joined::Silently => {
                 self.leave_for(session);
                 if self.watches.end(session) {
-                    self.shared.sessions().detach(session, &self.mailbox);
+                    self.state.sessions().detach(session, &self.mailbox);
                 }
                 self.send_followed(agent, session, true);
             }
@@ -250,12 +250,12 @@ impl Connection {
     /// Leaves a silently joined conversation without waiting for the result. If the request fails, the owner
     /// removes the follower from the conversation after the absence timeout.
     pub(super) fn leave_for(&self, session: SessionId) {
-        let shared = Arc::clone(&self.shared);
+        let state = Arc::clone(&self.state);
         let who = self.peer.who.clone();
         let act = Act::Leave { then: AfterLeave::Keep };
-        let ask = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
-        let left = shared.sessions().ask(who, session, ask);
-        shared.runtime.spawn(Box::pin(async move {
+        let ask = ActRequest { by: who.by.clone(), id: state.draw_id(), after: None, act };
+        let left = state.sessions().ask(who, session, ask);
+        state.runtime.spawn(Box::pin(async move {
             let _ = left.await;
         }));
     }

@@ -44,7 +44,7 @@ impl Connection {
     fn hold(&mut self, session: SessionId, text: Utf8Bytes) {
         if self.watches.hurries(session) {
             self.rested(session);
-            jobs::prioritize(&self.jobs, &self.shared, self.peer.who.clone(), session);
+            jobs::prioritize(&self.jobs, &self.state, self.peer.who.clone(), session);
         }
         self.held.push_back(text);
     }
@@ -108,7 +108,7 @@ impl Connection {
             Some(id) => acts::message_id(id),
             // Typing is not stored, so it needs no unique id.
             None if frame.op == Op::Typing => Ok(MessageId("typing".into())),
-            None => Ok(self.shared.draw_id()),
+            None => Ok(self.state.draw_id()),
         }
     }
 
@@ -146,13 +146,13 @@ impl Connection {
             Op::Watch => self.watch(session, Seq(frame.from.unwrap_or(0))),
             Op::Unwatch => {
                 if self.watches.end(session) {
-                    self.shared.sessions().detach(session, &self.mailbox);
+                    self.state.sessions().detach(session, &self.mailbox);
                 }
             }
             Op::Join => {
                 let role = acts::required("as", frame.r#as.as_deref())?;
-                let act = join_act(&self.peer.who, &self.shared, role, frame.audience.as_deref())?;
-                self.shared
+                let act = join_act(&self.peer.who, &self.state, role, frame.audience.as_deref())?;
+                self.state
                     .audit_access(&Event::new(actor_name(&self.peer.who.by), "join").object(session), true);
                 self.submit(session, id, None, act);
             }
@@ -165,7 +165,7 @@ impl Connection {
                 let act = body_act.unwrap_or_else(|| frame.take_act())?;
                 // The error for an unknown target suggests names, which a customer must not see.
                 let act = match self.is_staff() {
-                    true => lookup::resolve_target(&self.shared.center(), &self.peer.who, act)?,
+                    true => lookup::resolve_target(&self.state.center(), &self.peer.who, act)?,
                     false => act,
                 };
                 self.submit_for(op, session, (id, after), act);
@@ -179,7 +179,7 @@ impl Connection {
             // Typing is not acknowledged, so it is not tracked.
             let request = ActRequest { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
             let reply = (self.mailbox.clone(), UNANSWERED);
-            self.shared.sessions().submit(self.peer.who.clone(), session, request, reply);
+            self.state.sessions().submit(self.peer.who.clone(), session, request, reply);
             return;
         }
         self.submit(session, id.0, id.1, act);
@@ -201,11 +201,11 @@ impl Connection {
         let tag = self.next_tag;
         self.next_tag += 1;
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. } | Act::Pull(_));
-        let sent = Sent::begin(&self.shared.runtime).with_id(id);
+        let sent = Sent::begin(&self.state.runtime).with_id(id);
         let request = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
         let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
         self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, pending, sent });
-        self.shared.sessions().submit(self.peer.who.clone(), session, request, (self.mailbox.clone(), tag));
+        self.state.sessions().submit(self.peer.who.clone(), session, request, (self.mailbox.clone(), tag));
     }
 
     fn state(&mut self, frame: &Frame<'_>, id: &MessageId) -> Result<(), Problem> {

@@ -62,35 +62,35 @@ pub enum Done {
 /// Attaches to a session, with backoff after a failed attempt.
 pub fn attach(
     jobs: &Jobs,
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     who: Principal,
     at: (SessionId, Seq),
     reply: (Mailbox, u8),
 ) {
-    let shared = Arc::clone(shared);
+    let state = Arc::clone(state);
     let ((session, from), (mailbox, tries)) = (at, reply);
     jobs.push(Box::pin(async move {
         if tries > 0 {
-            shared.runtime.sleep(Duration::from_millis(50 << tries.min(6))).await;
+            state.runtime.sleep(Duration::from_millis(50 << tries.min(6))).await;
         }
-        if let Err(error) = admit_reader(&shared, &who, session).await {
+        if let Err(error) = admit_reader(&state, &who, session).await {
             return Done::Attached(session, Err(error));
         }
-        Done::Attached(session, shared.sessions().attach(who, session, from, mailbox).await)
+        Done::Attached(session, state.sessions().attach(who, session, from, mailbox).await)
     }));
 }
 
 /// Fetches a page of events. The job starts only after the previous page has been written to the socket.
-pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
-    let shared = Arc::clone(shared);
+pub fn page(jobs: &Jobs, api: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
+    let api = Arc::clone(api);
     jobs.push(Box::pin(async move {
-        let state = Arc::clone(&shared);
+        let state = Arc::clone(&api);
         let account = Account::current();
         let (sender, fetched) = oneshot::channel();
         // `http::unread` limits the memory for output that clients have not read yet. A page must count
         // against that limit as soon as it is fetched. Jobs are not polled while a socket write blocks, so a
         // separate task fetches and counts the page.
-        shared.runtime.spawn(Box::pin(async move {
+        api.runtime.spawn(Box::pin(async move {
             let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
             drop(sender.send((page, charge)));
@@ -100,8 +100,8 @@ pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: Sessio
 }
 
 /// Delays the next attempt to attach to a session.
-pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
-    let over = shared.runtime.sleep(wait_for);
+pub fn delay(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
+    let over = state.runtime.sleep(wait_for);
     jobs.push(Box::pin(async move {
         over.await;
         Done::Rested(session)
@@ -110,8 +110,8 @@ pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, wait_for: 
 
 /// Makes a session's owner load this session's journal before its other journals. An owner loads journals
 /// that have pending requests before journals that only have subscribers, so sending any request is enough.
-pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId) {
-    let asked = shared.sessions().summary(who, session);
+pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, who: Principal, session: SessionId) {
+    let asked = state.sessions().summary(who, session);
     jobs.push(Box::pin(async move {
         let _ = asked.await;
         Done::Hurried
@@ -122,50 +122,50 @@ pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: 
 /// session's owner has responded with `NeedsCapacity`.
 pub fn meet_demand(
     jobs: &Jobs,
-    shared: &ApiState,
+    state: &ApiState,
     who: Principal,
     (tag, session, request): (u64, SessionId, ActRequest),
     demand: Demand,
 ) {
-    let completed = shared.sessions().complete(who, session, request, demand);
+    let completed = state.sessions().complete(who, session, request, demand);
     jobs.push(Box::pin(async move { Done::Completed(tag, completed.await) }));
 }
 
 /// Fetches the details of an offer.
 pub fn offer(
     jobs: &Jobs,
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     who: Principal,
     (session, purpose): (SessionId, Purpose),
     reservation: ReservationId,
 ) {
-    let about = about(Arc::clone(shared), who, session, purpose);
+    let about = about(Arc::clone(state), who, session, purpose);
     jobs.push(Box::pin(async move { Done::Offer(reservation, about.await.map(Box::new)) }));
 }
 
 /// Reads the details that an offer shows: the session's state and its first events.
 pub async fn about(
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     who: Principal,
     session: SessionId,
     purpose: Purpose,
 ) -> Option<About> {
     let request = match purpose {
         Purpose::Consult(seq) => {
-            shared.sessions().page(who.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
+            state.sessions().page(who.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
         }
         Purpose::Offer | Purpose::Pull => None,
     };
     let request = request.and_then(|page| page.events.into_iter().next());
-    let beginning = shared.sessions().page(who.clone(), session, Seq(0), BEGINNING);
-    let summary = shared.sessions().summary(who.clone(), session).await.ok()?;
+    let beginning = state.sessions().page(who.clone(), session, Seq(0), BEGINNING);
+    let summary = state.sessions().summary(who.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
     // An offer for a previously parked conversation shows when the conversation was queued again, and the
     // customer's first message since parking. Those events may be beyond the first page, so read the latest
     // events too.
     if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
-        pages.extend(shared.sessions().page(who, session, from, BEGINNING).await.ok());
+        pages.extend(state.sessions().page(who, session, from, BEGINNING).await.ok());
     }
     Some(About::new(summary, &pages, request.as_deref()))
 }
@@ -192,9 +192,9 @@ pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Se
 }
 
 /// Fetches a followed agent's state. If `again` is set, waits for the polling interval first.
-pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
+pub fn followed(jobs: &Jobs, state: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
     let roster = at.roster.clone();
-    let pause = again.then(|| shared.runtime.sleep(FOLLOW_EVERY));
+    let pause = again.then(|| state.runtime.sleep(FOLLOW_EVERY));
     jobs.push(Box::pin(async move {
         if let Some(pause) = pause {
             pause.await;
@@ -212,10 +212,10 @@ pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
 
 /// Attaches to the agent's own journal. A device that was signed out for inactivity is signed in again,
 /// because its token is still valid.
-pub fn attach_agent(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
-    let shared = Arc::clone(shared);
+pub fn attach_agent(jobs: &Jobs, state: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
+    let state = Arc::clone(state);
     let roster = at.roster.clone();
     let agent = at.side.agent.clone();
     let device = at.side.device.clone();
-    jobs.push(Box::pin(async move { Done::Agent(roster.present(&shared, agent, device, mailbox).await) }));
+    jobs.push(Box::pin(async move { Done::Agent(roster.present(&state, agent, device, mailbox).await) }));
 }

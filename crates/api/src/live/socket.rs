@@ -48,10 +48,10 @@ impl End {
 /// has been told to resume elsewhere.
 pub fn accept<F: Future<Output = ()> + Send + 'static>(
     upgrade: WebSocketUpgrade,
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     serve: impl FnOnce(WebSocket, Arc<ApiState>) -> F + Send + 'static,
 ) -> Response {
-    let open = shared.streams.sockets.join();
+    let open = state.streams.sockets.join();
     upgrade
         .protocols([PROTOCOL])
         .read_buffer_size(SOCKET_READ_BYTES)
@@ -59,11 +59,11 @@ pub fn accept<F: Future<Output = ()> + Send + 'static>(
         .max_write_buffer_size(SOCKET_WRITE_BYTES)
         .max_message_size(WIRE_BYTES)
         .max_frame_size(WIRE_BYTES)
-        .on_upgrade(move |socket| Account::default().scope(serve(socket, shared)).map(move |()| drop(open)))
+        .on_upgrade(move |socket| Account::default().scope(serve(socket, state)).map(move |()| drop(open)))
 }
 
 /// Writes all frames and flushes once. A client that does not read them in time is disconnected.
-pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &ApiState) -> Result<(), End> {
+pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, state: &ApiState) -> Result<(), End> {
     let account = Account::current();
     if account.is_evicted() {
         return Err(End::Resume);
@@ -89,7 +89,7 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
         // do not send one. The future is boxed to keep idle sockets small.
         () = Box::pin(account.evicted()) => Err(End::Gone),
         done = all => done.map_err(|_| End::Gone),
-        () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {
+        () = state.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {
             crate::http::meter::shed("slow_reader");
             Err(End::Resume)
         }
@@ -97,7 +97,7 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
 }
 
 /// Sends the close frame, and briefly waits for the client's close frame, so that the close code is not lost.
-pub async fn close(socket: &mut WebSocket, end: End, shared: &ApiState) {
+pub async fn close(socket: &mut WebSocket, end: End, state: &ApiState) {
     let Some((code, reason)) = end.frame() else {
         return;
     };
@@ -110,6 +110,6 @@ pub async fn close(socket: &mut WebSocket, end: End, shared: &ApiState) {
     };
     tokio::select! {
         () = handshake => {}
-        () = shared.runtime.sleep(Duration::from_millis(CLOSE_WITHIN)) => {}
+        () = state.runtime.sleep(Duration::from_millis(CLOSE_WITHIN)) => {}
     }
 }

@@ -16,7 +16,7 @@ impl Caller {
         id: MessageId,
         command: ActionCommand,
     ) -> Result<Receipt, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let (action, detail) = match &command {
             // Any other name is the caller's own text.
             ActionCommand::Run { action, .. } => {
@@ -30,9 +30,9 @@ impl Caller {
         let work = async {
             let who = self.acting(Permission::RunActions)?;
             let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Action(command) };
-            Ok(self.shared.sessions().ask(who, session, request).await?)
+            Ok(self.state.sessions().ask(who, session, request).await?)
         };
         let event = self.event(action).object(session).detail(detail.unwrap_or_default());
-        self.shared.audit_change(event, work).await
+        self.state.audit_change(event, work).await
     }
 }

@@ -22,7 +22,7 @@ impl Caller {
     pub fn article_editor(&self) -> Result<ArticleEditor, Problem> {
         self.rights().require(Permission::EditResponses)?;
         let is_limited = self.rights().reach(Permission::EditResponses) != Reach::All;
-        let knowledge = self.shared.knowledge.get().ok_or(Code::Closing)?.clone();
+        let knowledge = self.state.knowledge.get().ok_or(Code::Closing)?.clone();
         Ok(ArticleEditor { knowledge, units: is_limited.then(|| self.units().to_vec()) })
     }
 }

@@ -51,7 +51,7 @@ impl ApiState {
             Some(log) => Some(log.begin(event.clone()).await.map_err(unavailable)?),
             None => None,
         };
-        Ok(AuditedChange { shared: self, event, stored })
+        Ok(AuditedChange { state: self, event, stored })
     }
 
     fn audit_line(&self, event: &Event, allowed: bool) {
@@ -64,7 +64,7 @@ impl ApiState {
 /// A change that has been announced in the audit log. If it is dropped, its outcome is recorded as unknown.
 #[must_use = "call `finish` with the outcome"]
 pub struct AuditedChange<'a> {
-    shared: &'a ApiState,
+    state: &'a ApiState,
     event: Event,
     stored: Option<Change>,
 }
@@ -75,7 +75,7 @@ impl AuditedChange<'_> {
         if let Some(detail) = &detail {
             self.event.detail.clone_from(detail);
         }
-        self.shared.audit_line(&self.event, outcome == Outcome::Done);
+        self.state.audit_line(&self.event, outcome == Outcome::Done);
         if let Some(stored) = self.stored {
             stored.finish(outcome, detail).await;
         }

@@ -32,8 +32,8 @@ impl Caller {
     pub async fn set_block(&self, session: SessionId, length: Option<u64>) -> Result<Option<Block>, Problem> {
         self.require_contact_features()?;
         let event = self.event(if length.is_some() { "customer_block" } else { "customer_unblock" });
-        let until = length.map(|length| self.shared.runtime.now().plus(length));
-        self.shared.audit_change(event.object(session), change_block(self, session, until)).await
+        let until = length.map(|length| self.state.runtime.now().plus(length));
+        self.state.audit_change(event.object(session), change_block(self, session, until)).await
     }
 }
 
@@ -42,7 +42,7 @@ async fn change_block(
     session: SessionId,
     until: Option<Time>,
 ) -> Result<Option<Block>, Problem> {
-    let head = caller.with_addresses(own_summary(&caller.shared, caller, session).await?.0).await?.head;
+    let head = caller.with_addresses(own_summary(&caller.state, caller, session).await?.0).await?.head;
     if !caller.rights().covers_record(Permission::Block, &head) {
         let detail = "Only the conversation's agents and supervisors may block or unblock its customer.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
@@ -67,7 +67,7 @@ async fn change_block(
 }
 
 async fn current_block(caller: &Caller, head: &Head) -> Result<Option<Block>, Problem> {
-    let now = caller.shared.runtime.now();
+    let now = caller.state.runtime.now();
     if let Some(origin) = channel_origin(caller, head).await? {
         let flags = caller.router.address_flags(&origin.name, &origin.address).await?;
         return Ok(flags.block.filter(|block| block.until > now));
@@ -88,7 +88,7 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
     if head.channel.is_none() {
         return Ok(None);
     }
-    let page = caller.shared.router.page(system(), head.id, Seq(0), 1).await?;
+    let page = caller.state.router.page(system(), head.id, Seq(0), 1).await?;
     match page.events.first().map(|event| &event.what) {
         Some(EventKind::Created(init)) => Ok(init.channel.as_deref().cloned()),
         _ => Err(Code::Unknown.into()),
@@ -99,7 +99,7 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
 async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
     let ask = |who: Principal| {
         let request = ActRequest { by: who.by.clone(), id: request_id(caller), after: None, act: Act::Close };
-        caller.shared.router.ask(who, session, request)
+        caller.state.router.ask(who, session, request)
     };
     let mut result = ask(caller.who.clone()).await;
     if matches!(result, Err(RequestError::Rejected(Rejection::NotInSession | Rejection::NotAllowed))) {
@@ -109,7 +109,7 @@ async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
         Ok(_) | Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {}
         Err(error) => return Err(error.into()),
     }
-    if let Some(log) = caller.shared.decisions.get() {
+    if let Some(log) = caller.state.decisions.get() {
         log.record(&Decision::ClosedByBlock { session }).await;
     }
     Ok(())
@@ -117,5 +117,5 @@ async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
 
 /// These requests set a state, so a client's retry needs no id of its own.
 fn request_id(caller: &Caller) -> MessageId {
-    MessageId(format!("block-{:032x}", caller.shared.runtime.random()))
+    MessageId(format!("block-{:032x}", caller.state.runtime.random()))
 }

@@ -32,14 +32,14 @@ impl Backend {
 }
 
 /// Rejects an authenticated caller who lacks a permission. It grants no access to data.
-pub fn permits(shared: &ApiState, staff: &Staff, permission: Permission) -> Result<(), Problem> {
-    Rights::new(&shared.center(), &staff.who).require(permission)
+pub fn permits(state: &ApiState, staff: &Staff, permission: Permission) -> Result<(), Problem> {
+    Rights::new(&state.center(), &staff.who).require(permission)
 }
 
 /// An authenticated account or API key.
 #[derive(Clone)]
 pub struct Caller {
-    pub(super) shared: Arc<ApiState>,
+    pub(super) state: Arc<ApiState>,
     pub(super) router: Arc<dyn StaffRouter>,
     staff: Arc<Staff>,
 }
@@ -47,9 +47,9 @@ pub struct Caller {
 impl FromRequestParts<Arc<ApiState>> for Caller {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let staff = Arc::new(Staff::from_request_parts(parts, shared).await?);
-        let caller = Self { shared: shared.clone(), router: Backend::of(parts)?, staff };
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let staff = Arc::new(Staff::from_request_parts(parts, state).await?);
+        let caller = Self { state: state.clone(), router: Backend::of(parts)?, staff };
         super::presence::note(&caller, parts);
         Ok(caller)
     }
@@ -66,7 +66,7 @@ impl Deref for Caller {
 impl Caller {
     /// What the rules grant this caller.
     pub fn rights(&self) -> Rights<'_> {
-        Rights::new(&self.shared.center(), &self.who)
+        Rights::new(&self.state.center(), &self.who)
     }
 
     /// The identity with which the caller acts on sessions. Reading needs [`Self::conversation`].
@@ -91,8 +91,8 @@ pub struct AdminAccess(pub Arc<dyn StaffRouter>);
 impl FromRequestParts<Arc<ApiState>> for AdminAccess {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        permits(shared, &authenticate(parts, shared).await?, Permission::Administer)?;
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        permits(state, &authenticate(parts, state).await?, Permission::Administer)?;
         Backend::of(parts).map(Self)
     }
 }

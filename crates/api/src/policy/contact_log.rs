@@ -21,7 +21,7 @@ use super::contacts::notify_session;
 
 /// The changes of one author.
 pub struct ContactLog<'a> {
-    pub shared: &'a ApiState,
+    pub state: &'a ApiState,
     pub router: &'a dyn StaffRouter,
     pub author: &'a str,
 }
@@ -29,7 +29,7 @@ pub struct ContactLog<'a> {
 impl ContactLog<'_> {
     /// Logs a change that the directory has stored in the contact `survivor`.
     pub(super) async fn record(&self, change: &Change, survivor: ContactId) {
-        let Some(log) = self.shared.decisions.get().filter(|log| log.is_active()) else { return };
+        let Some(log) = self.state.decisions.get().filter(|log| log.is_active()) else { return };
         let Ok(entries) = self.entries(change, survivor).await else {
             return report_loss("a changed contact cannot be read");
         };
@@ -170,7 +170,7 @@ impl ContactLog<'_> {
             supplied_by(&*self.router.journals(), &reader, &head).await.map_err(|_| Code::Unknown)?;
         let written = self.send(Change::Relink { conversation, contact, identifiers: Vec::new() }).await?;
         match written.and_then(|written| written.link).filter(|_| head.state != RecordState::Closed) {
-            Some(link) => notify_session(self.shared, session, link).await,
+            Some(link) => notify_session(self.state, session, link).await,
             None => Ok(()),
         }
     }
@@ -179,7 +179,7 @@ impl ContactLog<'_> {
     /// refers to.
     async fn send(&self, change: Change) -> Result<Option<Written>, Problem> {
         use ContactError::{NoContact, NotMerged, SameContact, VersionConflict};
-        let request = ChangeRequest { author: self.author.to_owned(), id: self.shared.draw_id(), change };
+        let request = ChangeRequest { author: self.author.to_owned(), id: self.state.draw_id(), change };
         match self.router.change_contact(request).await {
             Ok(written) => Ok(Some(written)),
             Err(DirectoryError::Rejected(NoContact | NotMerged | SameContact)) => Ok(None),

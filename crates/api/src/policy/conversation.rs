@@ -62,28 +62,24 @@ pub struct Conversation {
 }
 
 /// Applies the table to a reader whose unit and membership the session's owner checks next.
-pub async fn admit_reader(
-    shared: &ApiState,
-    who: &Principal,
-    session: SessionId,
-) -> Result<(), RequestError> {
-    let rights = Rights::new(&shared.center(), who);
+pub async fn admit_reader(state: &ApiState, who: &Principal, session: SessionId) -> Result<(), RequestError> {
+    let rights = Rights::new(&state.center(), who);
     let is_admitted = match rights.reach(Permission::ReadConversation) {
         // The table is about staff.
         Reach::No | Reach::Held => matches!(who.by, Actor::Party(_) | Actor::System),
         Reach::Open => {
-            let is_limited = rights.must_have_acted(&shared.router.summary(who.clone(), session).await?.head);
-            !is_limited || has_acted(shared, who, session).await?
+            let is_limited = rights.must_have_acted(&state.router.summary(who.clone(), session).await?.head);
+            !is_limited || has_acted(state, who, session).await?
         }
         Reach::Own | Reach::Unit | Reach::All => true,
     };
     if is_admitted { Ok(()) } else { Err(Rejection::NoSession.into()) }
 }
 
-async fn has_acted(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {
+async fn has_acted(state: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {
     let mut from = Seq(0);
     loop {
-        let page = shared.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = state.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
         let is_found = page.events.iter().any(|event| {
             event.by == who.by || matches!(&event.what, EventKind::Created(init) if init.creator == who.by)
         });
@@ -96,24 +92,24 @@ async fn has_acted(shared: &ApiState, who: &Principal, session: SessionId) -> Re
 
 /// The state of a conversation that the caller may read by their own rights, and the identity for reading it.
 pub(super) async fn own_summary(
-    shared: &ApiState,
+    state: &ApiState,
     staff: &Staff,
     session: SessionId,
 ) -> Result<(Summary, Principal), Problem> {
-    let who = own_reader(shared, staff, session).await?;
-    Ok((shared.router.summary(who.clone(), session).await?, who))
+    let who = own_reader(state, staff, session).await?;
+    Ok((state.router.summary(who.clone(), session).await?, who))
 }
 
-async fn own_reader(shared: &ApiState, staff: &Staff, session: SessionId) -> Result<Principal, Problem> {
-    let who = Rights::new(&shared.center(), &staff.who).principal(Permission::ReadConversation);
-    admit_reader(shared, &who, session).await?;
+async fn own_reader(state: &ApiState, staff: &Staff, session: SessionId) -> Result<Principal, Problem> {
+    let who = Rights::new(&state.center(), &staff.who).principal(Permission::ReadConversation);
+    admit_reader(state, &who, session).await?;
     Ok(who)
 }
 
 impl Caller {
     /// A conversation of the caller's own units.
     pub async fn conversation(&self, session: SessionId) -> Result<Conversation, Problem> {
-        self.issue(session, Read::Summary, own_summary(&self.shared, self, session).await)
+        self.issue(session, Read::Summary, own_summary(&self.state, self, session).await)
     }
 
     /// Like [`Self::conversation`], but also one in a customer's history, by `through` or a unit's `reads`.
@@ -124,9 +120,9 @@ impl Caller {
         read: Read,
     ) -> Result<Conversation, Problem> {
         let found =
-            match related_summary(&self.shared, &*self.router, self, through, session).await.transpose() {
+            match related_summary(&self.state, &*self.router, self, through, session).await.transpose() {
                 Some(related) => related,
-                None => own_summary(&self.shared, self, session).await,
+                None => own_summary(&self.state, self, session).await,
             };
         self.issue(session, read, found)
     }
@@ -149,9 +145,9 @@ impl Caller {
     ) -> Result<Conversation, Problem> {
         let event = |action| self.event(action).object(session);
         match read {
-            Read::Summary => self.shared.audit_hourly(&event("record_read"), outcome(&found)),
-            Read::Transcript => self.shared.audit_access(&event("transcript_read"), found.is_ok()),
-            Read::Matches => self.shared.audit_access(&event("record_search"), found.is_ok()),
+            Read::Summary => self.state.audit_hourly(&event("record_read"), outcome(&found)),
+            Read::Transcript => self.state.audit_access(&event("transcript_read"), found.is_ok()),
+            Read::Matches => self.state.audit_access(&event("record_search"), found.is_ok()),
         }
         found.map(|(summary, who)| Conversation { caller: self.clone(), who, summary })
     }
@@ -167,16 +163,16 @@ impl Caller {
         // The owner checks a stream after its response has begun, and a client may leave before a long poll ends.
         let is_live = wants_stream(headers) || params.text("wait").is_some();
         if is_live {
-            self.shared.audit_hourly(&event, Outcome::Requested);
+            self.state.audit_hourly(&event, Outcome::Requested);
         }
         let response = async {
-            let who = own_reader(&self.shared, self, session).await?;
+            let who = own_reader(&self.state, self, session).await?;
             let reader = Reader { who, session, until: self.expires, staff: true };
-            stream::events(Arc::clone(&self.shared), reader, headers, params).await
+            stream::events(Arc::clone(&self.state), reader, headers, params).await
         };
         let response = response.await;
         if !is_live {
-            self.shared.audit_hourly(&event, outcome(&response));
+            self.state.audit_hourly(&event, outcome(&response));
         }
         response
     }
@@ -189,15 +185,15 @@ impl Caller {
         through: Option<SessionId>,
     ) -> Result<Link, Problem> {
         let link = async {
-            let who = match related_summary(&self.shared, &*self.router, self, through, session).await? {
+            let who = match related_summary(&self.state, &*self.router, self, through, session).await? {
                 Some((_, who)) => who,
-                None => own_reader(&self.shared, self, session).await?,
+                None => own_reader(&self.state, self, session).await?,
             };
             let held = through.filter(|_| !self.rights().unit_wide(Permission::ReadHistory));
-            files::link(&self.shared, who, session, seq, Some(Box::new(self.grant.clone())), held).await
+            files::link(&self.state, who, session, seq, Some(Box::new(self.grant.clone())), held).await
         };
         let link = link.await;
-        self.shared.audit_access(
+        self.state.audit_access(
             &self.event("file_read").object(session).detail(format!("seq {seq}")),
             link.is_ok(),
         );
@@ -228,7 +224,7 @@ impl Caller {
             }
         };
         let result = result.await;
-        self.shared.audit_access(&self.event("invite").object(session), result.is_ok());
+        self.state.audit_access(&self.event("invite").object(session), result.is_ok());
         result
     }
 
@@ -247,7 +243,7 @@ impl Caller {
     /// A conversation in which the caller may redact. A rejection is audited here, and the change by the handler.
     pub async fn redactable(&self, session: SessionId) -> Result<Redactable, Problem> {
         let rejected =
-            |_: &Problem| self.shared.audit_access(&self.event("message_redact").object(session), false);
+            |_: &Problem| self.state.audit_access(&self.event("message_redact").object(session), false);
         let who = self.acting(Permission::Redact).inspect_err(rejected)?;
         let head = Arc::new(self.router.summary(who.clone(), session).await?.head);
         Ok(Redactable { router: Arc::clone(&self.router), who, head })
@@ -281,7 +277,7 @@ impl Conversation {
         let head = &self.summary.head;
         let rights = caller.rights();
         let is_held = rights.reach(Permission::UseContact) == Reach::Held
-            && still_holds(&caller.shared, &self.who, head.id).await?;
+            && still_holds(&caller.state, &self.who, head.id).await?;
         if !rights.covers(Permission::UseContact, &head.unit, is_held) {
             return Ok(None);
         }
@@ -360,12 +356,12 @@ impl Redactable {
     }
 
     /// For removing from a conversation's forwards what was deleted in it.
-    pub async fn forwards_of(shared: &ApiState, session: SessionId) -> Result<Vec<Self>, Problem> {
-        let Some(router) = shared.node_router.get() else { return Ok(Vec::new()) };
+    pub async fn forwards_of(state: &ApiState, session: SessionId) -> Result<Vec<Self>, Problem> {
+        let Some(router) = state.node_router.get() else { return Ok(Vec::new()) };
         let Some(source) = Self::internal(router, session, Actor::System).await? else {
             return Ok(Vec::new());
         };
-        let related = source.related(shared, Relation::COPIES).await?.into_iter();
+        let related = source.related(state, Relation::COPIES).await?.into_iter();
         Ok(related.filter(|(relation, _)| *relation == Relation::Forward).map(|(_, it)| it).collect())
     }
 
@@ -388,11 +384,10 @@ impl Redactable {
     /// but a copy is removed even if its service has moved to another unit.
     pub async fn related(
         &self,
-        shared: &ApiState,
+        state: &ApiState,
         follow: &[Relation],
     ) -> Result<Vec<(Relation, Self)>, Problem> {
-        let mut related =
-            shared.privacy(&*self.router).related(vec![Head::clone(&self.head)], follow).await?;
+        let mut related = state.privacy(&*self.router).related(vec![Head::clone(&self.head)], follow).await?;
         related.retain(|it| !it.head.erased && it.head.id != self.head.id);
         let permit = |Relative { head, relation }| {
             let mut who = self.who.clone();
@@ -435,10 +430,10 @@ impl Redactable {
     }
 
     /// Waits until the head that lists show reflects the redaction with this seq.
-    pub async fn await_head(&self, shared: &ApiState, seq: Seq) -> Result<(), Problem> {
+    pub async fn await_head(&self, state: &ApiState, seq: Seq) -> Result<(), Problem> {
         let shown = |head: Head| (head.contact, head.excerpt, head.follow_up, head.parking, head.disposition);
         for pause in HEAD_PAUSES {
-            shared.runtime.sleep(Duration::from_millis(pause)).await;
+            state.runtime.sleep(Duration::from_millis(pause)).await;
             let (stored, _) =
                 self.router.contacts().stored_head_and_link(self.head.id).await.map_err(unavailable)?;
             let Some(stored) = stored else { continue };
@@ -467,8 +462,8 @@ impl Redactable {
     }
 
     /// Whether a legal hold covers the conversation.
-    pub async fn is_held(&self, shared: &ApiState) -> Result<bool, Problem> {
-        shared.privacy(&*self.router).is_held(self.head.id).await.map_err(unavailable)
+    pub async fn is_held(&self, state: &ApiState) -> Result<bool, Problem> {
+        state.privacy(&*self.router).is_held(self.head.id).await.map_err(unavailable)
     }
 
     /// Streams the conversation's journal.

@@ -44,7 +44,7 @@ impl Caller {
             self.conversation(session).await?;
             self.correct(session, id, None, late).await
         };
-        self.shared.audit_change(self.event("record_amend").object(session).detail(detail), work).await
+        self.state.audit_change(self.event("record_amend").object(session).detail(detail), work).await
     }
 
     /// Merges two email conversations. The target takes over the wait before the source closes, so an
@@ -52,7 +52,7 @@ impl Caller {
     pub async fn merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
         let event =
             self.event("record_merge").object(request.source).detail(format!("into {}", request.target));
-        self.shared.audit_change(event, Box::pin(self.write_merge(request))).await
+        self.state.audit_change(event, Box::pin(self.write_merge(request))).await
     }
 
     async fn write_merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
@@ -71,14 +71,14 @@ impl Caller {
         self.share_redactions(&source.head, &target.head).await?;
         // A retry links again under a new id, because the target may have closed or the wait changed.
         let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
-        self.correct(request.target, self.shared.draw_id(), None, Correction::Link(link)).await?;
+        self.correct(request.target, self.state.draw_id(), None, Correction::Link(link)).await?;
         self.carry_over(&source, &target).await?;
         close_source(false).await
     }
 
     /// Adds the source's Cc and tags to the target's, and gives an unassigned target the source's assignee.
     async fn carry_over(&self, source: &Summary, target: &Summary) -> Result<(), Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let assignee = |of: &Summary| of.head.inbox.as_ref().map(|inbox| inbox.assignee.clone());
         let is_unassigned = assignee(target) == Some(None);
         let agent = assignee(source)
@@ -90,8 +90,8 @@ impl Caller {
         let tags = merged_tags(&source.head, &target.head, &center).map(Act::Tags);
         for act in [copy, tags, assign].into_iter().flatten() {
             let who = self.acting(Permission::Write)?;
-            let request = ActRequest { by: who.by.clone(), id: self.shared.draw_id(), after: None, act };
-            self.shared.sessions().ask(who, target.head.id, request).await?;
+            let request = ActRequest { by: who.by.clone(), id: self.state.draw_id(), after: None, act };
+            self.state.sessions().ask(who, target.head.id, request).await?;
         }
         Ok(())
     }
@@ -153,7 +153,7 @@ impl Caller {
     ) -> Result<Receipt, Problem> {
         let who = self.acting(Permission::Write)?;
         let request = ActRequest { by: who.by.clone(), id, after, act: Act::Correct(correction) };
-        match self.shared.sessions().ask(who, session, request).await {
+        match self.state.sessions().ask(who, session, request).await {
             Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {
                 Err(Code::AlreadyClosed.into())
             }

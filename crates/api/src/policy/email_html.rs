@@ -18,7 +18,7 @@ impl Caller {
     ) -> Result<String, Problem> {
         let who = self.record(session, through, Read::Transcript).await?.reader().who;
         let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
-        let page = match self.shared.sessions().page(who, session, before, 1).await {
+        let page = match self.state.sessions().page(who, session, before, 1).await {
             Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoMessage.into()),
             page => page?,
         };

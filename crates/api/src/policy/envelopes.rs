@@ -16,17 +16,17 @@ impl Caller {
         };
         let rows = self.router.journals().rows();
         let own = account_security::read(&*rows, agent).await?.signature;
-        let center = self.shared.center();
+        let center = self.state.center();
         let name = center.agents.get(agent).map_or("", |known| known.nick.as_str());
         Ok(own.or_else(|| mailbox.signature_for(name)).unwrap_or_default())
     }
 
     /// The stored copy, name and size of the file of a standard response that the caller may use.
     pub(crate) async fn response_file(&self, response: &str) -> Result<(FileCopy, String, u64), Problem> {
-        let latest = self.shared.responses.of(&self.router.responses());
+        let latest = self.state.responses.of(&self.router.responses());
         let response = latest.1.get(response).filter(|response| response.is_for(self.units()));
         let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
-        let is_stored = files::store(&self.shared)?.has(stored.copy()).await?;
+        let is_stored = files::store(&self.state)?.has(stored.copy()).await?;
         if is_stored { Ok((stored.copy(), name, stored.bytes)) } else { Err(Code::NoFile.into()) }
     }
 }

@@ -37,7 +37,7 @@ pub enum News {
 /// One reader of one session.
 #[derive(Debug)]
 pub struct Follower {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     who: Principal,
     session: SessionId,
     last: Seq,
@@ -52,21 +52,21 @@ pub struct Follower {
 impl Follower {
     /// Creates a reader that starts after the event `last`.
     #[must_use]
-    pub fn new(shared: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
+    pub fn new(state: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
         let (mailbox, inbox) = Inbox::open();
-        let _open = shared.streams.requests.join();
-        Self { shared, who, session, last, attached: false, pending: None, mailbox, inbox, _open }
+        let _open = state.streams.requests.join();
+        Self { state, who, session, last, attached: false, pending: None, mailbox, inbox, _open }
     }
 
     /// Waits for the next update.
     pub async fn next(&mut self) -> Result<News, RequestError> {
         loop {
             if !self.attached {
-                let shared = Arc::clone(&self.shared);
+                let state = Arc::clone(&self.state);
                 let news = tokio::select! {
                     news = self.catch_up() => news?,
                     // This node is stopping or isolated, so no response will arrive.
-                    () = shared.streams.ended() => Some(News::Ended { resume: true }),
+                    () = state.streams.ended() => Some(News::Ended { resume: true }),
                 };
                 if let Some(news) = news {
                     return Ok(news);
@@ -78,13 +78,13 @@ impl Follower {
                 None if self.mailbox.overflowed() => None,
                 None => tokio::select! {
                     delivery = self.inbox.recv() => delivery,
-                    () = self.shared.streams.ended() => None,
+                    () = self.state.streams.ended() => None,
                 },
             };
             let Some(delivery) = delivery else {
                 return Ok(News::Ended { resume: true });
             };
-            if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.shared.streams.has_ended() {
+            if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.state.streams.has_ended() {
                 // The owner has changed. Subscribe at the new owner.
                 self.attached = false;
                 continue;
@@ -96,7 +96,7 @@ impl Follower {
     }
 
     async fn catch_up(&mut self) -> Result<Option<News>, RequestError> {
-        let router = self.shared.sessions();
+        let router = self.state.sessions();
         let over = match router.attach(self.who.clone(), self.session, self.last, self.mailbox.clone()).await
         {
             Ok(_) => {
@@ -110,7 +110,7 @@ impl Follower {
             ) => true,
             Err(error) => return Err(error),
         };
-        let page = client_page(&self.shared, self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
+        let page = client_page(&self.state, self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
         let page = paging::fit(page);
         self.last = self.last.max(page.next);
         if !page.events.is_empty() {
@@ -161,6 +161,6 @@ impl Follower {
 
 impl Drop for Follower {
     fn drop(&mut self) {
-        self.shared.sessions().detach(self.session, &self.mailbox);
+        self.state.sessions().detach(self.session, &self.mailbox);
     }
 }

@@ -55,12 +55,12 @@ fn reader(caller: &Staff) -> Principal {
 
 /// A conversation that the caller may read only because it is listed, and the identity for reading it.
 pub(super) async fn listed_summary(
-    shared: &ApiState,
+    state: &ApiState,
     router: &dyn StaffRouter,
     caller: &Staff,
     session: SessionId,
 ) -> Result<Option<(Summary, Principal)>, Problem> {
-    let rights = Rights::new(&shared.center(), &caller.who);
+    let rights = Rights::new(&state.center(), &caller.who);
     if !may_count(router, &caller.who) || rights.unit_wide(Permission::ReadConversation) {
         return Ok(None);
     }
@@ -89,7 +89,7 @@ impl Caller {
             let follow_ups = self.router.follow_up_count(self.who.units.clone());
             tokio::select! {
                 _ = futures_util::future::join(follow_ups, self.unit_counts(UnitList::Unattended)) => {}
-                () = self.shared.runtime.sleep(COUNT_TIMEOUT) => {}
+                () = self.state.runtime.sleep(COUNT_TIMEOUT) => {}
             }
         }
     }
@@ -102,7 +102,7 @@ impl Caller {
             if summary.head.follow_up.is_none() { Err(Code::NoSession.into()) } else { Ok(summary) }
         };
         let found: Result<Summary, Problem> = found.await;
-        self.shared.audit_hourly(&self.event("record_read").object(session), outcome(&found));
+        self.state.audit_hourly(&self.event("record_read").object(session), outcome(&found));
         Ok(ListedConversation { caller: self, summary: self.with_corrected_address(found?).await? })
     }
 
@@ -130,7 +130,7 @@ impl Caller {
 
     async fn resolve(&self, session: SessionId, replied_in: Option<SessionId>) -> Result<(), RequestError> {
         // The act sets a state, so a client's retry needs no id of its own.
-        let id = MessageId(format!("follow-up-{:032x}", self.shared.runtime.random()));
+        let id = MessageId(format!("follow-up-{:032x}", self.state.runtime.random()));
         let act = Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false });
         let request = ActRequest { by: self.who.by.clone(), id, after: None, act };
         self.router.ask(self.rights().principal(Permission::FollowUp), session, request).await?;
@@ -150,7 +150,7 @@ impl ListedConversation<'_> {
         let caller = self.caller;
         let session = self.summary.head.id;
         let work = async { Ok(caller.resolve(session, None).await?) };
-        caller.shared.audit_change(caller.event("follow_up_dismiss").object(session), work).await
+        caller.state.audit_change(caller.event("follow_up_dismiss").object(session), work).await
     }
 
     /// Takes it off the list after a reply in `reply`, which continues `last`. A web customer looks for the
@@ -224,7 +224,7 @@ impl ListedConversation<'_> {
 
     /// The agent who chose the customer of the thread, unless that customer has written since.
     pub async fn started_by(&self, end: &ThreadEnd) -> Result<Option<AgentId>, Problem> {
-        let initiator = Initiator::of(&self.caller.shared, end.last.head.id).await?;
+        let initiator = Initiator::of(&self.caller.state, end.last.head.id).await?;
         Ok(self.caller.rights().account().and_then(|own| initiator.author(own)).cloned())
     }
 

@@ -101,7 +101,7 @@ impl Caller {
     async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
         let who = self.acting(Permission::Write)?;
         let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
-        let request = ActRequest { by: who.by.clone(), id: self.shared.draw_id(), after: None, act };
+        let request = ActRequest { by: who.by.clone(), id: self.state.draw_id(), after: None, act };
         self.router.ask(who, session, request).await?;
         Ok(())
     }
@@ -129,13 +129,13 @@ impl Forwarded {
             return Ok(selected);
         }
         let mut related =
-            caller.shared.privacy(&*caller.router).related(vec![own.clone()], Relation::COPIES).await?;
+            caller.state.privacy(&*caller.router).related(vec![own.clone()], Relation::COPIES).await?;
         for RelatedMessages { session, messages } in asked {
             let session = SessionId::parse(session).ok_or_else(invalid)?;
             let found = related.iter().position(|it| it.head.id == session && it.head.unit == own.unit);
             if related.swap_remove(found.ok_or_else(invalid)?).relation == Relation::Forward {
                 // A node of the previous release would not follow the link.
-                if caller.shared.center().level < 7 {
+                if caller.state.center().level < 7 {
                     return Err(Code::LevelTooLow.into());
                 }
                 self.quoted_forwards.push(session);
@@ -187,7 +187,7 @@ impl Forwarded {
             let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid)?.key };
             let rules = FileRules::of(service.files.as_ref(), true);
             rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
-            if !files::store(&self.caller.shared)?.is_available(copy).await? {
+            if !files::store(&self.caller.state)?.is_available(copy).await? {
                 return Err(Code::FileGone.into());
             }
             let name = without_credentials(name);
@@ -248,8 +248,8 @@ impl Forwarded {
             };
             // The file leaves the system, so it is cleaned whatever its type.
             let content =
-                files::text_for_staff(files::store(&self.caller.shared)?.clone(), copy, (0, bytes), bytes);
-            files::upload(&self.caller.shared, file, 0, content).await?;
+                files::text_for_staff(files::store(&self.caller.state)?.clone(), copy, (0, bytes), bytes);
+            files::upload(&self.caller.state, file, 0, content).await?;
         }
         Ok(())
     }

@@ -37,12 +37,12 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
 impl Key {
     /// The message id of a write request. Prefers the id in the body, and then the `Idempotency-Key`. A
     /// request with neither gets a random id.
-    pub fn id(&self, shared: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
+    pub fn id(&self, state: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
         match (body, &self.0) {
             (Some(id), _) => acts::message_id(id),
             (None, Some(key)) if key.len() <= 64 => acts::message_id(key),
             (None, Some(key)) => Ok(hashed("k-", key)),
-            (None, None) => Ok(shared.draw_id()),
+            (None, None) => Ok(state.draw_id()),
         }
     }
 
@@ -64,12 +64,12 @@ impl Key {
     /// `docs/protocol.md`). A retry then finds the same session.
     pub fn session(
         &self,
-        shared: &ApiState,
+        state: &ApiState,
         service: &str,
         caller: &Caller<'_>,
     ) -> Result<SessionId, Problem> {
         match &self.0 {
-            None => Ok(fresh(shared)),
+            None => Ok(fresh(state)),
             Some(key) if caller.is_anonymous() && key.len() < CREATION_KEY_MIN => {
                 Err(Problem { field: Some("Idempotency-Key".into()), ..Code::CreationKeyShort.into() })
             }
@@ -126,9 +126,9 @@ fn digest(parts: &[&str]) -> [u8; 16] {
 
 /// Generates a UUIDv7 from the runtime's clock and random generator.
 #[must_use]
-pub fn fresh(shared: &ApiState) -> SessionId {
-    let millis = shared.runtime.now().0;
-    let entropy = shared.runtime.random().to_be_bytes();
+pub fn fresh(state: &ApiState) -> SessionId {
+    let millis = state.runtime.now().0;
+    let entropy = state.runtime.random().to_be_bytes();
     let mut random = [0; 10];
     random.copy_from_slice(&entropy[..10]);
     SessionId(uuid::Builder::from_unix_timestamp_millis(millis, &random).into_uuid().into_bytes())

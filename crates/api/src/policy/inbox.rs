@@ -146,7 +146,7 @@ impl Caller {
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         self.rights().require(Permission::ListInbox)?;
-        let center = self.shared.center();
+        let center = self.state.center();
         let is_default = list == UnitList::Unattended && agent.is_none() && queue.is_none();
         let team = team_queues(&center, &self.who).filter(|_| is_default).map(<[String]>::to_vec);
         let selection = Selection { units: self.who.units.clone(), queue, agent, team, reader: None };
@@ -155,7 +155,7 @@ impl Caller {
 
     /// An agent's inbox work and workbin. The first page starts with all conversations that they hold.
     async fn work_of(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let Some(agent) = agent.filter(|agent| center.agents.contains_key(agent)) else {
             return Ok(InboxRows::default());
         };
@@ -186,7 +186,7 @@ impl Caller {
 
     /// An agent sees the queues from which they may pull.
     async fn waiting(&self, queue: Option<String>, paging: Paging) -> Result<InboxRows, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let rights = self.rights();
         let units = self.who.units.clone();
         let mut filter = SessionFilter { limit: paging.limit + 1, units, ..SessionFilter::default() };
@@ -223,7 +223,7 @@ impl Caller {
     }
 
     async fn parked(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let rights = self.rights();
         let units = self.who.units.clone();
         let reader = rights.limited_to(Permission::OpenWorkbins)?.cloned();
@@ -243,7 +243,7 @@ impl Caller {
     }
 
     async fn merged_workbins(&self, only: Option<WorkbinId>, paging: Paging) -> Result<InboxRows, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let mut workbins = self.orphaned_workbins().await?;
         let mut open = Vec::new();
         for (name, workbin) in &center.workbins {
@@ -303,7 +303,7 @@ impl Caller {
         if row.head.state == RecordState::Closed || row.head.inbox.is_some() || row.name().is_some() {
             return;
         }
-        let Ok((summary, _)) = own_summary(&self.shared, self, row.head.id).await else { return };
+        let Ok((summary, _)) = own_summary(&self.state, self, row.head.id).await else { return };
         let present = summary.parties.into_iter().find(|party| party.role == Role::Customer);
         let nick = present.map(|party| party.nick).or_else(|| Some(summary.recipient?.nick));
         row.head.contact.extend(nick.map(|nick| ("name".to_owned(), nick)));

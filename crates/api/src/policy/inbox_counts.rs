@@ -77,7 +77,7 @@ fn side_by_side<K: Clone + Ord>(
 impl Caller {
     /// The counts of a list in each of the caller's units.
     pub(super) async fn unit_counts(&self, list: UnitList) -> Result<Vec<Arc<ListCounts>>, RequestError> {
-        if !may_count(&self.shared.center(), &self.who) {
+        if !may_count(&self.state.center(), &self.who) {
             return Ok(Vec::new());
         }
         let reads: Vec<_> =
@@ -99,7 +99,7 @@ impl Caller {
         let agents = agents.into_iter().flatten().filter(|(agent, _)| own.is_none() || own == agent.as_ref());
         Ok(InboxCounts {
             open: open.iter().map(|counts| counts.total).sum(),
-            unattended: team_count(&self.shared.center(), &self.who, &unattended),
+            unattended: team_count(&self.state.center(), &self.who, &unattended),
             snoozed: parked.iter().map(|counts| counts.total).sum(),
             channels: channels
                 .map(|(channel, [open, unattended])| ChannelBacklog { channel, open, unattended })

@@ -30,13 +30,13 @@ pub enum Initiator {
 
 impl Initiator {
     /// Follows reopenings and follow-up replies back to the customer's message or the start of the thread.
-    pub async fn of(shared: &ApiState, session: SessionId) -> Result<Self, Problem> {
-        let center = shared.center();
+    pub async fn of(state: &ApiState, session: SessionId) -> Result<Self, Problem> {
+        let center = state.center();
         let mut current = session;
         let mut has_customer_returned = false;
         for _ in 0..CONVERSATIONS_MAX {
             let first =
-                read(shared, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
+                read(state, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
             let Some(EventKind::Created(init)) = first.as_ref().map(|event| &event.what) else { break };
             let starter = match &init.creator {
                 Actor::Integration(_) => return Ok(Self::NoAgent),
@@ -48,7 +48,7 @@ impl Initiator {
                 Actor::Staff(agent) => Some(agent),
                 Actor::System => None,
             };
-            if init.can_reply_confirm(&center) && has_customer_written(shared, current).await? {
+            if init.can_reply_confirm(&center) && has_customer_written(state, current).await? {
                 return Ok(Self::NoAgent);
             }
             match (starter, earlier(init)) {
@@ -58,7 +58,7 @@ impl Initiator {
             }
         }
         // A long thread must stay usable after its first conversations have expired.
-        let is_active = has_customer_returned || has_customer_written(shared, session).await?;
+        let is_active = has_customer_returned || has_customer_written(state, session).await?;
         Ok(if is_active { Self::NoAgent } else { Self::Unknown })
     }
 
@@ -85,7 +85,7 @@ impl Conversation {
     /// Whether this rule keeps the customer's history from the caller.
     pub async fn hides_history(&self) -> Result<bool, Problem> {
         let Some(agent) = self.caller.who.plain_agent() else { return Ok(false) };
-        Ok(!Initiator::of(&self.caller.shared, self.summary.head.id).await?.admits(agent))
+        Ok(!Initiator::of(&self.caller.state, self.summary.head.id).await?.admits(agent))
     }
 }
 
@@ -93,21 +93,21 @@ impl Conversation {
 /// conversation, so these are removed for an agent to whom the conversation opens no history. The owner never
 /// streams such an event to an agent, but interrupts the stream, so that the event passes through here.
 pub async fn client_page(
-    shared: &ApiState,
+    state: &ApiState,
     who: Principal,
     session: SessionId,
     from: Seq,
     limit: usize,
 ) -> Result<EventPage, RequestError> {
     let agent = who.plain_agent().cloned();
-    let mut page = shared.sessions().page(who, session, from, limit).await?;
+    let mut page = state.sessions().page(who, session, from, limit).await?;
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
     };
     if matches!(&page.events[0].what, EventKind::Created(init) if !init.may_have_initiator()) {
         return Ok(page);
     }
-    let initiator = Box::pin(Initiator::of(shared, session)).await.map_err(|_| RequestError::Unknown)?;
+    let initiator = Box::pin(Initiator::of(state, session)).await.map_err(|_| RequestError::Unknown)?;
     if !initiator.admits(&agent) {
         for event in &mut page.events {
             if let Some(cleared) = event.without_contact_data() {
@@ -127,10 +127,10 @@ fn earlier(init: &SessionInit) -> Option<SessionId> {
     }
 }
 
-async fn has_customer_written(shared: &ApiState, session: SessionId) -> Result<bool, Problem> {
+async fn has_customer_written(state: &ApiState, session: SessionId) -> Result<bool, Problem> {
     let mut customer = None;
     let mut from = Seq(0);
-    while let Some(page) = read(shared, session, from, PAGE_EVENTS).await? {
+    while let Some(page) = read(state, session, from, PAGE_EVENTS).await? {
         for event in &page.events {
             if let EventKind::Joined(party) = &event.what
                 && party.role == Role::Customer
@@ -160,13 +160,13 @@ fn is_personal_content(event: &Event) -> bool {
 
 /// `None` if the conversation is erased, missing or damaged.
 async fn read(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     from: Seq,
     limit: usize,
 ) -> Result<Option<EventPage>, Problem> {
     let system = Principal::of(Actor::System);
-    match shared.router.page(system, session, from, limit).await {
+    match state.router.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
         Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(None),
         Err(error) => Err(error.into()),

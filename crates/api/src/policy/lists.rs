@@ -21,16 +21,16 @@ use super::{BoardFeed, Caller, Conversation, Permission, Roster, latest_follow_u
 impl Caller {
     /// Records the read of a list that clients poll.
     pub(super) fn audit_list(&self, list: impl ToString) {
-        self.shared.audit_hourly(&self.event("record_list").object(list), Outcome::Done);
+        self.state.audit_hourly(&self.event("record_list").object(list), Outcome::Done);
     }
 
     /// The part of the live board that the caller may see.
     pub async fn board(&self) -> Response {
-        let shared = &self.shared;
+        let state = &self.state;
         let router = &*self.router;
         let (seen, today, ()) = tokio::join!(
-            recent_overview(shared, router),
-            today::recent(shared, router, &self.who),
+            recent_overview(state, router),
+            today::recent(state, router, &self.who),
             self.refresh_counts(),
         );
         self.audit_list("board");
@@ -38,7 +38,7 @@ impl Caller {
         let follow_ups = latest_follow_up_count(router, &self.who);
         let unattended = Unattended::latest(router, &self.who).and_then(|it| it.count(&center, &self.who));
         let view = View { center: &center, who: &self.who, parts: None };
-        let snapshot = shared.boards.snapshot(router, &seen);
+        let snapshot = state.boards.snapshot(router, &seen);
         let board = view.board(&seen, &snapshot.index, &router.queues(), today.as_deref());
         Json(Board { follow_ups, unattended, ..board }).into_response()
     }
@@ -64,14 +64,14 @@ impl Caller {
 
     /// The removed workbins that hold conversations of the caller's units. They belong to everyone in the unit.
     pub async fn orphaned_workbins(&self) -> Result<Vec<WorkbinId>, Problem> {
-        let orphans = orphans::find(&self.shared, &*self.router).await?;
+        let orphans = orphans::find(&self.state, &*self.router).await?;
         let open = orphans.iter().filter(|(_, units)| units.iter().any(|unit| self.may_open_group(unit)));
         Ok(open.map(|(workbin, _)| workbin.clone()).collect())
     }
 
     /// A page of a workbin that the caller may open.
     pub async fn workbin(&self, workbin: WorkbinId, paging: Paging) -> Result<RecordPage, Problem> {
-        let center = self.shared.center();
+        let center = self.state.center();
         let is_open = match &workbin {
             WorkbinId::Agent(id) => {
                 center.agents.get(id).is_some_and(|agent| self.may_open_personal(id, agent))
@@ -105,7 +105,7 @@ impl Conversation {
         page.heads.retain(|(_, head)| rights.covers(Permission::OpenWorkbins, &head.unit, true));
         // On a channel, an agent's message joins the thread of whichever address they enter.
         if let Some(agent) = rights.account().filter(|_| !rights.unit_wide(Permission::OpenWorkbins))
-            && !Initiator::of(&self.caller.shared, head.id).await?.admits(agent)
+            && !Initiator::of(&self.caller.state, head.id).await?.admits(agent)
         {
             page.heads.retain(|(id, other)| *id == head.id || other.agents.contains(agent));
         }

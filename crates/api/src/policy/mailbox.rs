@@ -16,8 +16,8 @@ impl Caller {
         name: &str,
         cursor: Option<u64>,
     ) -> Result<(Vec<Unread>, Option<u64>), Problem> {
-        let channels = self.shared.channels.get().ok_or(Code::NotFound)?;
-        let center = self.shared.center();
+        let channels = self.state.channels.get().ok_or(Code::NotFound)?;
+        let center = self.state.center();
         let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
         let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
         let [is_visible, shows_headers] = [Permission::SeeChannels, Permission::ReviewEmail]
@@ -38,8 +38,8 @@ impl Caller {
 
     /// Returns a listed email to the inbox.
     pub(crate) async fn release_email(&self, name: &str, id: &str) -> Result<(), Problem> {
-        let channels = self.shared.channels.get().ok_or(Code::NotFound)?;
-        let center = self.shared.center();
+        let channels = self.state.channels.get().ok_or(Code::NotFound)?;
+        let center = self.state.center();
         let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
         let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
         let [is_visible, is_allowed] = [Permission::SeeChannels, Permission::ReviewEmail]
@@ -54,7 +54,7 @@ impl Caller {
             let is_found = channels.release_email(name, mailbox, id).await.map_err(server_failure)?;
             if is_found { Ok(()) } else { Err(Problem::from(Code::NotFound)) }
         };
-        self.shared.audit_change(self.event("email_release").object(format!("review:{name}")), release).await
+        self.state.audit_change(self.event("email_release").object(format!("review:{name}")), release).await
     }
 }
 

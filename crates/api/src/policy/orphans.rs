@@ -33,10 +33,10 @@ struct Scan {
 }
 
 /// The orphaned workbins of all units.
-pub(super) async fn find(shared: &ApiState, router: &dyn StaffRouter) -> Result<Arc<Orphans>, RequestError> {
-    let mut last = shared.orphans.0.lock().await;
-    let center = shared.center();
-    let now = shared.runtime.monotonic();
+pub(super) async fn find(state: &ApiState, router: &dyn StaffRouter) -> Result<Arc<Orphans>, RequestError> {
+    let mut last = state.orphans.0.lock().await;
+    let center = state.center();
+    let now = state.runtime.monotonic();
     let is_fresh = |scan: &&Scan| scan.version == center.version && now.saturating_sub(scan.at) < SCAN_EVERY;
     if let Some(scan) = last.as_ref().filter(is_fresh) {
         return Ok(scan.orphans.clone());

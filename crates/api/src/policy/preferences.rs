@@ -37,7 +37,7 @@ impl Caller {
         let rows = self.router.journals().rows();
         let Some(unit) = unit else { return ViewOwner::Agent(agent).update(&*rows, change).await? };
         let work = async { ViewOwner::Unit(unit).update(&*rows, change).await? };
-        self.shared.audit_change(self.event("view_change").object(unit), work).await
+        self.state.audit_change(self.event("view_change").object(unit), work).await
     }
 
     /// Reads or changes the caller's notification settings.

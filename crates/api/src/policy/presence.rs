@@ -37,12 +37,12 @@ pub(super) fn note(caller: &Caller, request: &Parts) {
     let Some(Ok((agent, device))) = is_work.then(|| caller.agent()) else { return };
     let agent = agent.clone();
     let device = device.to_owned();
-    let shared = &caller.shared;
-    if !shared.heartbeats.is_first(shared.runtime.now().0 / PERIOD, (agent.clone(), device.clone())) {
+    let state = &caller.state;
+    if !state.heartbeats.is_first(state.runtime.now().0 / PERIOD, (agent.clone(), device.clone())) {
         return;
     }
     let router = caller.router.clone();
-    shared.runtime.spawn(Box::pin(async move {
+    state.runtime.spawn(Box::pin(async move {
         // Owners of every release count a stream's end as a heartbeat, and it signs in no device.
         let (mailbox, _inbox) = Mailbox::open(1);
         if router.attach_agent(agent.clone(), device, mailbox.clone()).await.is_ok() {

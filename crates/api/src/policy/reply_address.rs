@@ -106,7 +106,7 @@ impl Caller {
         stated: &[Identifier],
         contact: Option<&Contact>,
     ) -> Result<(), Problem> {
-        if !self.shared.center().can_email(&summary.head.service) {
+        if !self.state.center().can_email(&summary.head.service) {
             return Ok(());
         }
         let summary = self.with_corrected_address(summary.clone()).await?;
@@ -127,7 +127,7 @@ impl Caller {
     /// Whether an address is known to belong to an existing contact. If so, it is not a second address of a
     /// different customer.
     async fn is_confirmed(&self, address: &str) -> Result<bool, Problem> {
-        let parsed = Policy::new(&self.shared.center(), None).parse(IdentifierKind::Email, address);
+        let parsed = Policy::new(&self.state.center(), None).parse(IdentifierKind::Email, address);
         let Ok(identifier) = parsed else { return Ok(false) };
         let holders = self.router.contacts().holders(&[identifier]).await.map_err(unavailable)?;
         let visible = holders.iter().filter(|holder| holder.is_visible_in(&self.who.units));
@@ -144,13 +144,13 @@ impl Caller {
     ) -> Result<(), Problem> {
         let changed = [emails(&edit.add_identifiers), emails(&edit.remove_identifiers)].concat();
         // With `through`, the new address also moves the conversation out of another person's contact.
-        let center = self.shared.center();
+        let center = self.state.center();
         let matters = edit.through.is_some() || center.mail.is_some() || center.has_mailbox();
         if changed.is_empty() || !matters {
             return Ok(());
         }
         for concerned in self.edited_conversations(contact, edit).await? {
-            let summary = match own_summary(&self.shared, self, concerned.session).await {
+            let summary = match own_summary(&self.state, self, concerned.session).await {
                 Ok((summary, _)) => self.with_corrected_address(summary).await?,
                 // The caller may not read it, or it was erased.
                 Err(problem) if problem.code.spec().status < 500 => continue,
@@ -220,7 +220,7 @@ impl Caller {
         summary: &Summary,
         address: String,
     ) -> Result<(), Problem> {
-        let hash = self.shared.signer.derive("reply address", &[id.0.as_str()]);
+        let hash = self.state.signer.derive("reply address", &[id.0.as_str()]);
         let id = MessageId(format!("address-{hash:032x}"));
         let session = summary.head.id;
         if summary.head.state != RecordState::Closed {

@@ -50,10 +50,10 @@ impl Customer {
 impl FromRequestParts<Arc<ApiState>> for Customer {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let path = session_of(parts, shared).await?;
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let path = session_of(parts, state).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-        let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
+        let (claim, expires) = state.signer.open(token, state.runtime.patient())?;
         let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
         let (Claim::Customer { session, party }
         | Claim::Resumed { session, party }
@@ -67,20 +67,20 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         let mut customer = Self { session, party, expires, is_resumed, recipient: None };
         if let Claim::Emailed { address, .. } = claim {
             let recipient = Recipient { session, party, address };
-            recipient.check(shared).await?;
+            recipient.check(state).await?;
             customer.recipient = Some(recipient);
         }
         Ok(customer)
     }
 }
 
-async fn session_of(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<SessionId, Problem> {
-    let text = path(parts, shared, "session").await;
+async fn session_of(parts: &mut Parts, state: &Arc<ApiState>) -> Result<SessionId, Problem> {
+    let text = path(parts, state, "session").await;
     text.as_deref().and_then(SessionId::parse).ok_or_else(|| Code::NoSession.into())
 }
 
-async fn path(parts: &mut Parts, shared: &Arc<ApiState>, name: &str) -> Option<String> {
-    let params = RawPathParams::from_request_parts(parts, shared).await.ok()?;
+async fn path(parts: &mut Parts, state: &Arc<ApiState>, name: &str) -> Option<String> {
+    let params = RawPathParams::from_request_parts(parts, state).await.ok()?;
     params.iter().find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
 }
 
@@ -91,8 +91,8 @@ pub struct Session(pub SessionId);
 impl FromRequestParts<Arc<ApiState>> for Session {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        session_of(parts, shared).await.map(Self)
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        session_of(parts, state).await.map(Self)
     }
 }
 
@@ -103,8 +103,8 @@ pub struct Party(pub PartyId);
 impl FromRequestParts<Arc<ApiState>> for Party {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let text = path(parts, shared, "party").await;
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let text = path(parts, state, "party").await;
         let number = text.and_then(|text| text.parse().ok());
         number.map(|number| Self(PartyId(number))).ok_or_else(|| Code::NoParty.into())
     }
@@ -117,8 +117,8 @@ pub struct Event(pub Seq);
 impl FromRequestParts<Arc<ApiState>> for Event {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let number = path(parts, shared, "seq").await.and_then(|text| text.parse().ok());
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let number = path(parts, state, "seq").await.and_then(|text| text.parse().ok());
         number.map(|number| Self(Seq(number))).ok_or_else(|| Code::NoFile.into())
     }
 }
@@ -134,9 +134,9 @@ pub struct Origin {
 impl Origin {
     /// The origin of this request.
     #[must_use]
-    pub fn of(parts: &Parts, shared: &ApiState) -> Self {
+    pub fn of(parts: &Parts, state: &ApiState) -> Self {
         let request_id = parts.headers.get(REQUEST_ID).and_then(|id| id.to_str().ok()).unwrap_or_default();
-        Self { address: Address::of(parts, shared).0, request_id: request_id.to_owned() }
+        Self { address: Address::of(parts, state).0, request_id: request_id.to_owned() }
     }
 
     /// Creates an audit event for an action that this request performs.
@@ -157,8 +157,8 @@ impl Origin {
 impl FromRequestParts<Arc<ApiState>> for Origin {
     type Rejection = Infallible;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Self::Rejection> {
-        Ok(Self::of(parts, shared))
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Self::Rejection> {
+        Ok(Self::of(parts, state))
     }
 }
 
@@ -180,16 +180,16 @@ pub struct Address(pub Option<IpAddr>);
 impl FromRequestParts<Arc<ApiState>> for Address {
     type Rejection = Infallible;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Infallible> {
-        Ok(Self::of(parts, shared))
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Infallible> {
+        Ok(Self::of(parts, state))
     }
 }
 
 impl Address {
     /// The address of this request's client.
     #[must_use]
-    pub fn of(parts: &Parts, shared: &ApiState) -> Self {
+    pub fn of(parts: &Parts, state: &ApiState) -> Self {
         let peer = parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|ConnectInfo(peer)| peer.ip());
-        Self(peer.map(|peer| shared.proxies.client(peer, &parts.headers)))
+        Self(peer.map(|peer| state.proxies.client(peer, &parts.headers)))
     }
 }

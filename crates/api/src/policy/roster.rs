@@ -79,7 +79,7 @@ impl Roster {
     /// Signs a device in with the agent's configured capacity and queues.
     pub async fn sign_in(
         &self,
-        shared: &Arc<ApiState>,
+        state: &Arc<ApiState>,
         agent: &AgentId,
         device: &str,
     ) -> Result<Receipt, RequestError> {
@@ -91,19 +91,19 @@ impl Roster {
             capacity: known.capacity,
             queues: known.serves().to_vec(),
         };
-        self.ask_agent(agent.clone(), shared.draw_id(), act).await
+        self.ask_agent(agent.clone(), state.draw_id(), act).await
     }
 
     /// Signs the device in if necessary, subscribes to the agent's journal, and returns the journal's summary.
     pub async fn present(
         &self,
-        shared: &Arc<ApiState>,
+        state: &Arc<ApiState>,
         agent: AgentId,
         device: String,
         to: Mailbox,
     ) -> Result<AgentSummary, RequestError> {
         if !self.agent(agent.clone()).await?.devices.contains(&device) {
-            self.sign_in(shared, &agent, &device).await?;
+            self.sign_in(state, &agent, &device).await?;
         }
         self.0.attach_agent(agent.clone(), device, to).await?;
         self.agent(agent).await
@@ -112,14 +112,14 @@ impl Roster {
     /// Signs out an agent's devices, except the given one, so that they are no longer offered conversations.
     pub async fn sign_out_others(
         &self,
-        shared: &ApiState,
+        state: &ApiState,
         agent: &AgentId,
         except: Option<&str>,
     ) -> Result<(), RequestError> {
         let sign_out = async {
             for device in self.agent(agent.clone()).await?.devices {
                 if except != Some(device.as_str()) {
-                    self.ask_agent(agent.clone(), shared.draw_id(), AgentAct::SignOut { device }).await?;
+                    self.ask_agent(agent.clone(), state.draw_id(), AgentAct::SignOut { device }).await?;
                 }
             }
             Ok(())
@@ -131,8 +131,8 @@ impl Roster {
     }
 
     /// The states of the agents on all nodes.
-    pub(crate) async fn availability(&self, shared: &ApiState) -> Arc<Index> {
-        let seen = recent_overview(shared, &*self.0).await;
-        Arc::clone(&shared.boards.snapshot(&*self.0, &seen).index)
+    pub(crate) async fn availability(&self, state: &ApiState) -> Arc<Index> {
+        let seen = recent_overview(state, &*self.0).await;
+        Arc::clone(&state.boards.snapshot(&*self.0, &seen).index)
     }
 }

@@ -79,35 +79,35 @@ impl Staff {
 impl FromRequestParts<Arc<ApiState>> for Staff {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         match parts.extensions.remove::<Result<Self, Code>>() {
             Some(caller) => Ok(caller?),
-            None => Ok(authenticate(parts, shared).await?),
+            None => Ok(authenticate(parts, state).await?),
         }
     }
 }
 
 /// The staff member or integration that sent a request.
-pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Code> {
+pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code> {
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
     let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
-    let mut found = verify(token, shared);
+    let mut found = verify(token, state);
     // A valid token can look expired if this node's configuration is stale. For example, another node may
     // just have changed the password, or created the account during the user's first single sign-on. Reload
     // the configuration and retry.
     if found.as_ref().err() == Some(&Code::TokenExpired)
-        && may_be_behind(token, shared)
+        && may_be_behind(token, state)
         && let Some(router) = parts.extensions.get::<Backend>()
     {
         router.refresh_center().await;
-        found = verify(token, shared);
+        found = verify(token, state);
     }
-    Ok(Staff { origin: Origin::of(parts, shared), ..found? })
+    Ok(Staff { origin: Origin::of(parts, state), ..found? })
 }
 
-fn may_be_behind(token: &str, shared: &ApiState) -> bool {
-    let center = shared.center();
-    let has_other_password = || match shared.signer.open(token, shared.runtime.patient()) {
+fn may_be_behind(token: &str, state: &ApiState) -> bool {
+    let center = state.center();
+    let has_other_password = || match state.signer.open(token, state.runtime.patient()) {
         Ok((Claim::Staff { agent, password, .. }, _)) => center
             .agents
             .get(&agent)
@@ -118,10 +118,10 @@ fn may_be_behind(token: &str, shared: &ApiState) -> bool {
 }
 
 /// Authenticates a staff token or an API key. The ops listener also calls this function.
-pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
-    let staff = identify(token, shared)?;
+pub fn by_token(token: &str, state: &ApiState) -> Result<Staff, Code> {
+    let staff = identify(token, state)?;
     if let (Actor::Staff(agent), Some(renewal)) = (&staff.who.by, &staff.renewal)
-        && shared.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
+        && state.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
     {
         return Err(Code::PasswordChangeRequired);
     }
@@ -129,12 +129,12 @@ pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
 }
 
 /// Like [`by_token`], but also accepts a sign-in with a temporary password.
-fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
+fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
     if token.starts_with(keys::PREFIX) {
-        let center = shared.center();
+        let center = state.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
         let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
-        let who = holder.who(shared).ok_or(Code::TokenInvalid)?;
+        let who = holder.who(state).ok_or(Code::TokenInvalid)?;
         let grant = Grant::new(holder, &who, None);
         return Ok(Staff {
             who,
@@ -145,14 +145,14 @@ fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
             origin: Origin::default(),
         });
     }
-    let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
+    let (claim, expires) = state.signer.open(token, state.runtime.patient())?;
     let Claim::Staff { agent, device, password, until } = claim else {
         return Err(Code::TokenInvalid);
     };
     let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
     let holder = Holder::Agent { agent, device: device.clone(), renewal };
-    let who = holder.who(shared).ok_or(Code::TokenExpired)?;
-    let grant = Grant::new(holder, &who, Some(expires)).bound_to_team_reading(shared);
+    let who = holder.who(state).ok_or(Code::TokenExpired)?;
+    let grant = Grant::new(holder, &who, Some(expires)).bound_to_team_reading(state);
     Ok(Staff {
         who,
         device: Some(device),
@@ -165,18 +165,18 @@ fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
 
 /// Issues a token for a device, unless its password or identity provider is no longer valid.
 pub fn issue_token(
-    shared: &ApiState,
+    state: &ApiState,
     agent: &AgentId,
     device: &str,
     renewal: Renewal,
 ) -> Result<SignedIn, Problem> {
-    let center = shared.center();
-    let now = shared.runtime.now();
+    let center = state.center();
+    let now = state.runtime.now();
     let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known));
     let known = known.ok_or(Code::TokenExpired)?;
     let expires = renewal.expires(now);
     Ok(SignedIn {
-        token: shared.signer.sign(&renewal.claim(agent, device), expires),
+        token: state.signer.sign(&renewal.claim(agent, device), expires),
         agent: agent.0.clone(),
         nick: known.nick.clone(),
         device: device.to_owned(),

@@ -228,11 +228,11 @@ impl ApiState {
 
     /// Redirects clients to other nodes whenever this node is isolated.
     pub fn watch_isolation(self: &Arc<Self>, mut isolated: watch::Receiver<bool>) {
-        let shared = Arc::clone(self);
+        let state = Arc::clone(self);
         self.runtime.spawn(Box::pin(async move {
             loop {
                 let now = *isolated.borrow_and_update();
-                shared.streams.set_isolated(now);
+                state.streams.set_isolated(now);
                 if isolated.changed().await.is_err() {
                     return;
                 }

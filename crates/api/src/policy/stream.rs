@@ -38,17 +38,17 @@ pub struct Reader {
 
 /// Events above `from`: a page, a long poll, or SSE, as the request asks.
 pub async fn events(
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     reader: Reader,
     headers: &HeaderMap,
     params: &Params,
 ) -> Result<Response, Problem> {
-    events_for(shared, reader, None, headers, params).await
+    events_for(state, reader, None, headers, params).await
 }
 
 /// Like [`events`], for a reader who may have come by an emailed link.
 pub(crate) async fn events_for(
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     reader: Reader,
     recipient: Option<Recipient>,
     headers: &HeaderMap,
@@ -56,15 +56,15 @@ pub(crate) async fn events_for(
 ) -> Result<Response, Problem> {
     if wants_stream(headers) {
         let from = last_event_id(headers)?.map_or_else(|| params.from(), Ok)?;
-        return Ok(sse(shared, reader, recipient, from, max_duration(headers)));
+        return Ok(sse(state, reader, recipient, from, max_duration(headers)));
     }
     let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
-    let page = paging::fit(poll(&shared, &reader, params.from()?, limit, wait).await?);
+    let page = paging::fit(poll(&state, &reader, params.from()?, limit, wait).await?);
     if let Some(recipient) = recipient {
-        recipient.check(&shared).await?;
+        recipient.check(&state).await?;
     }
-    let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
+    let resume = state.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
     Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
 }
 
@@ -85,29 +85,29 @@ fn max_duration(headers: &HeaderMap) -> Option<Duration> {
 }
 
 async fn poll(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     reader: &Reader,
     from: Seq,
     limit: usize,
     wait: u64,
 ) -> Result<EventPage, Problem> {
-    let mut page = client_page(shared, reader.who.clone(), reader.session, from, limit).await?;
+    let mut page = client_page(state, reader.who.clone(), reader.session, from, limit).await?;
     // The widget continues from its last event instead of `next`, so it would never get past an empty page.
     while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
-        page = client_page(shared, reader.who.clone(), reader.session, page.next, limit).await?;
+        page = client_page(state, reader.who.clone(), reader.session, page.next, limit).await?;
     }
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);
     }
-    let runtime = &*shared.runtime;
+    let runtime = &*state.runtime;
     // A client that polls a draining node has ignored `resume`, and would only poll again at once.
-    let ends_on_drain = !shared.streams.requests.is_draining();
-    let mut follower = Follower::new(shared.clone(), reader.who.clone(), reader.session, page.next);
+    let ends_on_drain = !state.streams.requests.is_draining();
+    let mut follower = Follower::new(state.clone(), reader.who.clone(), reader.session, page.next);
     let mut events = tokio::select! {
         events = next_events(&mut follower) => events?,
-        () = expiry(shared, reader.until) => return Err(Code::TokenExpired.into()),
+        () = expiry(state, reader.until) => return Err(Code::TokenExpired.into()),
         () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
-        () = shared.streams.requests.turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
+        () = state.streams.requests.turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
     };
     page.more = events.len() > limit;
     events.truncate(limit);
@@ -133,17 +133,17 @@ async fn next_events(follower: &mut Follower) -> Result<Vec<Arc<Event>>, Request
 }
 
 fn sse(
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     reader: Reader,
     recipient: Option<Recipient>,
     from: Seq,
     max_duration: Option<Duration>,
 ) -> Response {
-    let follower = Follower::new(Arc::clone(&shared), reader.who, reader.session, from);
-    let turn = Some(shared.runtime.random());
+    let follower = Follower::new(Arc::clone(&state), reader.who, reader.session, from);
+    let turn = Some(state.runtime.random());
     let deadline =
-        max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| shared.runtime.sleep(wait));
-    let events = frames((shared, follower, turn, deadline), reader.until, recipient, reader.staff);
+        max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| state.runtime.sleep(wait));
+    let events = frames((state, follower, turn, deadline), reader.until, recipient, reader.staff);
     let alive = KeepAlive::new().interval(Duration::from_secs(15)).text("alive");
     let mut response = Sse::new(events).keep_alive(alive).into_response();
     // Proxies that buffer would hold events back.
@@ -168,26 +168,26 @@ fn frames(
 ) -> impl Stream<Item = Frame> {
     use futures_util::StreamExt as _;
     stream::unfold(Some(source), move |state| async move {
-        let (shared, mut follower, turn, mut deadline) = state?;
+        let (api, mut follower, turn, mut deadline) = state?;
         let news = tokio::select! {
             biased;
-            () = expiry(&shared, until) => {
+            () = expiry(&api, until) => {
                 return Some((vec![refused(&Code::TokenExpired.into())], None));
             }
-            () = shared.streams.requests.turn(&*shared.runtime, turn.unwrap_or(0)), if turn.is_some() => {
+            () = api.streams.requests.turn(&*api.runtime, turn.unwrap_or(0)), if turn.is_some() => {
                 let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_WITHIN }));
-                return Some((vec![resume], Some((shared, follower, None, deadline))));
+                return Some((vec![resume], Some((api, follower, None, deadline))));
             }
             () = &mut deadline => return Some((vec![ended(true)], None)),
             news = follower.next() => news,
         };
         if let Some(recipient) =
             recipient.filter(|_| matches!(news, Ok(News::Events(_) | News::Typing { .. })))
-            && let Err(problem) = Box::pin(recipient.check(&shared)).await
+            && let Err(problem) = Box::pin(recipient.check(&api)).await
         {
             return Some((vec![refused(&problem)], None));
         }
-        let proceed = |burst, follower| Some((burst, Some((shared, follower, turn, deadline))));
+        let proceed = |burst, follower| Some((burst, Some((api, follower, turn, deadline))));
         match news {
             Ok(News::Events(events)) => {
                 proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)

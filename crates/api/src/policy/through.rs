@@ -50,16 +50,16 @@ pub fn through_session(params: &Params) -> Result<Option<SessionId>, Problem> {
 }
 
 pub(super) async fn access_through(
-    shared: &ApiState,
+    state: &ApiState,
     router: &dyn StaffRouter,
     caller: &Staff,
     through: Option<SessionId>,
 ) -> Result<Option<RelatedAccess>, Problem> {
     let Some(session) = through else { return Ok(None) };
-    let held = held_summary(shared, caller, session).await;
-    shared.audit_access(&caller.event("history_read").object(session), held.is_ok());
+    let held = held_summary(state, caller, session).await;
+    state.audit_access(&caller.event("history_read").object(session), held.is_ok());
     let head = held?.head;
-    let center = shared.center();
+    let center = state.center();
     let attribute = identifying_attribute(&center, &head);
     let contact = contact_id_of(router, session).await?;
     let thread = head.thread.unwrap_or(session);
@@ -81,13 +81,13 @@ fn history_reader(center: &Center, caller: &Staff) -> Principal {
 }
 
 /// Returns a conversation's summary. Fails unless the caller may pass that conversation as `through`.
-pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId) -> Result<Summary, Problem> {
-    let (summary, who) = own_summary(shared, caller, session).await?;
+pub async fn held_summary(state: &ApiState, caller: &Staff, session: SessionId) -> Result<Summary, Problem> {
+    let (summary, who) = own_summary(state, caller, session).await?;
     if summary.head.state == RecordState::Closed {
         return Err(Code::SessionStopped.into());
     }
-    let rights = Rights::new(&shared.center(), &who);
-    let is_held = !rights.unit_wide(Permission::ReadHistory) && is_routed_to(shared, &who, &summary).await?;
+    let rights = Rights::new(&state.center(), &who);
+    let is_held = !rights.unit_wide(Permission::ReadHistory) && is_routed_to(state, &who, &summary).await?;
     if !rights.covers(Permission::ReadHistory, &summary.head.unit, is_held) {
         let detail = "`through` must name a conversation that was routed to you and that you still hold.";
         return Err(Problem::field(Code::NotAllowed, "through", detail));
@@ -96,17 +96,17 @@ pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId)
 }
 
 /// Whether `through=session` still grants access to the agent.
-pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
-    let summary = shared.router.summary(who.clone(), session).await?;
-    Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
+pub async fn still_holds(state: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
+    let summary = state.router.summary(who.clone(), session).await?;
+    Ok(summary.head.state != RecordState::Closed && is_routed_to(state, who, &summary).await?)
 }
 
 /// Whether the conversation was routed to the agent. The agent must hold the conversation, have an offer for
 /// it, or be its assignee. Returns `false` if the agent started the thread and the customer has not replied
 /// yet. Without that exception, an agent could read any customer's history by writing to that customer.
-async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
+async fn is_routed_to(state: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
-    let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
+    let status = state.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
     // Check the session's parties too, because a transfer reaches the agent's journal slightly after it
     // reaches the session.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
@@ -118,35 +118,35 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
     });
     let is_assignee = summary.head.inbox.as_ref().is_some_and(|inbox| inbox.assignee.as_ref() == Some(agent));
-    Ok((holds || is_assignee) && Initiator::of(shared, session).await?.admits(agent))
+    Ok((holds || is_assignee) && Initiator::of(state, session).await?.admits(agent))
 }
 
 /// Returns a record that the caller reads as part of a customer's history, together with the identity that
 /// may read the record. `None` means that the caller's own rights apply.
 pub(super) async fn related_summary(
-    shared: &ApiState,
+    state: &ApiState,
     router: &dyn StaffRouter,
     caller: &Staff,
     through: Option<SessionId>,
     session: SessionId,
 ) -> Result<Option<(Summary, Principal)>, Problem> {
-    if let Some(access) = access_through(shared, router, caller, through).await? {
-        let summary = shared.router.summary(access.who.clone(), session).await?;
+    if let Some(access) = access_through(state, router, caller, through).await? {
+        let summary = state.router.summary(access.who.clone(), session).await?;
         let is_covered = access.covers(router, &summary.head).await?;
         return if is_covered { Ok(Some((summary, access.who))) } else { Err(Code::NoSession.into()) };
     }
-    if let Some(listed) = super::follow_ups::listed_summary(shared, router, caller, session).await? {
+    if let Some(listed) = super::follow_ups::listed_summary(state, router, caller, session).await? {
         return Ok(Some(listed));
     }
     // A unit's `reads` setting lists other units. The unit's supervisors may read any conversation that
     // belongs to a listed unit and is linked to a contact.
-    let who = history_reader(&shared.center(), caller);
+    let who = history_reader(&state.center(), caller);
     let own = &caller.who.units;
-    let rights = Rights::new(&shared.center(), &caller.who);
+    let rights = Rights::new(&state.center(), &caller.who);
     if !rights.unit_wide(Permission::ReadHistory) || who.units.iter().all(|unit| own.contains(unit)) {
         return Ok(None);
     }
-    let summary = shared.router.summary(who.clone(), session).await?;
+    let summary = state.router.summary(who.clone(), session).await?;
     let is_shared = !own.contains(&summary.head.unit)
         && router.contacts().link(session).await.map_err(unavailable)?.is_some();
     Ok(is_shared.then_some((summary, who)))

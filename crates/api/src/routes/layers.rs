@@ -18,28 +18,28 @@ use crate::http::{REQUEST_ID, Surface, meter, wants_stream};
 use crate::policy::{ApiState, Streams};
 
 /// Puts the layers around a listener's routes.
-pub fn around(router: Router<Arc<ApiState>>, surface: Surface, shared: Arc<ApiState>) -> Router {
-    let router = guarded(router, &shared)
-        .layer(middleware::from_fn_with_state((Arc::clone(&shared), surface), observe));
+pub fn around(router: Router<Arc<ApiState>>, surface: Surface, state: Arc<ApiState>) -> Router {
+    let router =
+        guarded(router, &state).layer(middleware::from_fn_with_state((Arc::clone(&state), surface), observe));
     let router = if surface == Surface::Public { router.layer(cors()) } else { router };
-    router.with_state(shared)
+    router.with_state(state)
 }
 
 /// Adds the middleware for routes that the ops listener forwards. That listener adds request ids and request
 /// metrics itself, so this function omits both.
-pub fn around_ops(router: Router<Arc<ApiState>>, shared: Arc<ApiState>) -> Router {
+pub fn around_ops(router: Router<Arc<ApiState>>, state: Arc<ApiState>) -> Router {
     let secure = |mut response: Response| async move {
         add_security_headers(response.headers_mut());
         response
     };
-    guarded(router, &shared).layer(middleware::map_response(secure)).with_state(shared)
+    guarded(router, &state).layer(middleware::map_response(secure)).with_state(state)
 }
 
-fn guarded(router: Router<Arc<ApiState>>, shared: &Arc<ApiState>) -> Router<Arc<ApiState>> {
+fn guarded(router: Router<Arc<ApiState>>, state: &Arc<ApiState>) -> Router<Arc<ApiState>> {
     router
         .method_not_allowed_fallback(|| async { Problem::from(Code::WrongMethod) })
         .layer(DefaultBodyLimit::max(WIRE_BYTES))
-        .layer(middleware::from_fn_with_state(Arc::clone(shared), reject_if_isolated))
+        .layer(middleware::from_fn_with_state(Arc::clone(state), reject_if_isolated))
         .layer(CatchPanicLayer::custom(panicked))
 }
 
@@ -69,11 +69,11 @@ fn panicked(_: Box<dyn Any + Send + 'static>) -> Response {
 
 /// Rejects API requests while this node is isolated, so that clients fail over instead of waiting. Streams
 /// handle isolation themselves, and static pages still work.
-async fn reject_if_isolated(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
+async fn reject_if_isolated(State(state): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     if is_stream(&request) || !request.uri().path().starts_with("/v1/") {
         return next.run(request).await;
     }
-    unless_isolated(&shared.streams, next.run(request)).await
+    unless_isolated(&state.streams, next.run(request)).await
 }
 
 async fn unless_isolated(streams: &Streams, answer: impl Future<Output = Response>) -> Response {
@@ -95,12 +95,12 @@ fn is_stream(request: &Request) -> bool {
 }
 
 async fn observe(
-    State((shared, surface)): State<(Arc<ApiState>, Surface)>,
+    State((state, surface)): State<(Arc<ApiState>, Surface)>,
     mut request: Request,
     next: Next,
 ) -> Response {
-    let began = shared.runtime.monotonic();
-    let id = request_id(&shared, &request);
+    let began = state.runtime.monotonic();
+    let id = request_id(&state, &request);
     // Handlers and logs read the id from the request.
     request.headers_mut().insert(REQUEST_ID, id.clone());
     let method = request.method().clone();
@@ -110,7 +110,7 @@ async fn observe(
     let stream = is_stream(&request) || request.uri().path().contains("/files");
     let mut response = next.run(request).await;
     let status = response.status().as_u16();
-    let seconds = shared.runtime.monotonic().saturating_sub(began) as f64 / 1e9;
+    let seconds = state.runtime.monotonic().saturating_sub(began) as f64 / 1e9;
     // The client determines how long a stream lasts, so streams are excluded from the listener's latency
     // metric.
     meter::request(if stream { "stream" } else { surface.name() }, meter::outcome(status), seconds);
@@ -142,14 +142,14 @@ fn add_security_headers(headers: &mut HeaderMap) {
         .or_insert(HeaderValue::from_static("default-src 'none'; frame-ancestors 'none'"));
 }
 
-fn request_id(shared: &ApiState, request: &Request) -> HeaderValue {
+fn request_id(state: &ApiState, request: &Request) -> HeaderValue {
     let given = request.headers().get(REQUEST_ID).filter(|value| {
         let bytes = value.as_bytes();
         (1..=64).contains(&bytes.len())
             && bytes.iter().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(b))
     });
     given.cloned().unwrap_or_else(|| {
-        let generated = format!("{:032x}", shared.runtime.random());
+        let generated = format!("{:032x}", state.runtime.random());
         HeaderValue::from_str(&generated).unwrap_or(HeaderValue::from_static("none"))
     })
 }

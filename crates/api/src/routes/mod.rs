@@ -38,10 +38,10 @@ pub struct RouteState {
 }
 
 impl RouteState {
-    /// The instance that `shared` holds, which is created on first use.
+    /// The instance that `state` holds, which is created on first use.
     #[must_use]
-    pub fn of(shared: &ApiState) -> &Self {
-        let state = shared.route_state.get_or_init(|| Box::new(Self::default()));
+    pub fn of(api: &ApiState) -> &Self {
+        let state = api.route_state.get_or_init(|| Box::new(Self::default()));
         state.downcast_ref().expect("only this function sets the field")
     }
 }

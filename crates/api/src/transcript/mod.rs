@@ -53,8 +53,8 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 /// Responds with the whole transcript. The first page is fetched before the status is sent, so that a
 /// rejection gets a proper error response. A later failure aborts the body, so clients can tell that the
 /// transcript is incomplete.
-pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
-    let first = client_page(&shared, reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
+pub async fn answer(state: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
+    let first = client_page(&state, reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
     let first_charge = unread::charge(paging::page_bytes(&first));
     let edits = unread::charge(0);
@@ -63,16 +63,16 @@ pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Re
         Format::Xml => "application/xml; charset=utf-8",
     };
     let writer = Writer::new(format, reader.session, reader.staff, &first);
-    let amendments = amendments(&shared, &reader, &first, &edits).await?;
+    let amendments = amendments(&state, &reader, &first, &edits).await?;
     let pages =
-        Pages { shared, reader, writer, amendments, _edits: edits, next: Step::Page(first, first_charge) };
+        Pages { state, reader, writer, amendments, _edits: edits, next: Step::Page(first, first_charge) };
     Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
 }
 
 /// Finds the edited and retracted messages of a conversation on a channel, such as WhatsApp, by reading all
 /// of its events in advance. Web chats are skipped, because their messages cannot be changed.
 async fn amendments(
-    shared: &ApiState,
+    state: &ApiState,
     reader: &Reader,
     first: &EventPage,
     charge: &Charge,
@@ -86,7 +86,7 @@ async fn amendments(
     charge.add(amendments.bytes());
     let mut next = first.more.then_some(first.next);
     while let Some(from) = next {
-        let page = shared.sessions().page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
+        let page = state.sessions().page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
         charge.release(amendments.bytes());
         page.events.iter().for_each(|event| amendments.collect(event));
         charge.add(amendments.bytes());
@@ -102,7 +102,7 @@ enum Step {
 }
 
 struct Pages {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     reader: Reader,
     writer: Writer,
     amendments: Amendments,
@@ -112,14 +112,14 @@ struct Pages {
 
 /// Fetches a page after the response has begun. Temporary errors, such as a timeout under load, are retried,
 /// because a failure at this point aborts the body.
-async fn later_page(shared: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
+async fn later_page(state: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
     let mut retries = 0;
     loop {
-        match client_page(shared, reader.who.clone(), reader.session, from, PAGE_EVENTS).await {
+        match client_page(state, reader.who.clone(), reader.session, from, PAGE_EVENTS).await {
             Err(RequestError::Unknown | RequestError::Busy { .. }) if retries < PAGE_RETRIES => retries += 1,
             result => return result,
         }
-        shared.runtime.sleep(RETRY_PAUSE).await;
+        state.runtime.sleep(RETRY_PAUSE).await;
     }
 }
 
@@ -127,7 +127,7 @@ async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
     let page = match std::mem::replace(&mut pages.next, Step::Over) {
         Step::Over => return Ok(None),
         Step::Page(page, _charge) => page,
-        Step::Fetch(from) => paging::fit(later_page(&pages.shared, &pages.reader, from).await?),
+        Step::Fetch(from) => paging::fit(later_page(&pages.state, &pages.reader, from).await?),
     };
     let mut out = Vec::with_capacity(paging::page_bytes(&page) + page.events.len() * 256 + 256);
     for event in page.events.iter().filter_map(|event| pages.amendments.apply(event)) {

@@ -67,7 +67,7 @@ impl Worker {
                 && removed.why == TargetRemoval::Requested
                 && let Some(state) = session.target(removed.target)
             {
-                self.shared.outside.unsubscribed(session.id(), state.target.kind, state.id);
+                self.services.outside.unsubscribed(session.id(), state.target.kind, state.id);
             }
             journal.action.observe(&event);
             session.apply(&event);
@@ -189,14 +189,14 @@ impl Worker {
     /// Sends a write and keeps it until its outcome is known.
     pub(super) fn send(&mut self, journal: &mut OpenJournal, mut flight: WriteInFlight) {
         let ticket = self.ticket();
-        flight.sent = self.shared.runtime.monotonic();
+        flight.sent = self.services.runtime.monotonic();
         self.write(journal, ticket, &flight.batch);
         journal.flights.insert(ticket, flight);
     }
 
     fn write(&mut self, journal: &OpenJournal, ticket: u64, batch: &Batch) {
         let key = journal.key();
-        let write = self.shared.rows.write(batch.clone());
+        let write = self.services.rows.write(batch.clone());
         self.wait(async move { Completion::Written(key, ticket, write.await) });
     }
 
@@ -225,7 +225,7 @@ impl Worker {
             // is set here.
             self.schedule(journal);
         }
-        let took = Duration::from_nanos(self.shared.runtime.monotonic().saturating_sub(flight.sent));
+        let took = Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(flight.sent));
         holdfast_store::metrics::shard().store_write_seconds.observe(took.as_secs_f64());
         self.stored.insert(key);
         self.replaced.extend(flight.list.map(|place| Replaced::ByRow(journal.id.clone(), place)));
@@ -239,7 +239,7 @@ impl Worker {
         holdfast_store::metrics::shard().store_unknown_total.inc();
         tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
         let key = journal.key();
-        let sleep = self.shared.runtime.sleep(backoff(tries));
+        let sleep = self.services.runtime.sleep(backoff(tries));
         self.wait(async move {
             sleep.await;
             Completion::RetryWrite(key, ticket)

@@ -17,24 +17,24 @@ use super::{Completion, Worker};
 impl Worker {
     /// The context for a session's decision. `clock_offset` is how far its time is ahead of the worker's.
     pub(super) fn rules<'a>(&'a self, place: &'a Place, clock_offset: i64) -> DecisionContext<'a> {
-        let queue_now = self.shared.queue_stats.queue(&place.service().queue);
+        let queue_now = self.services.queue_stats.queue(&place.service().queue);
         DecisionContext {
             service: place.service(),
             queue: place.queue(),
             open: place.open(),
             closed_at: place.closed_at(clock_offset - self.clock_offset),
-            restored_at: self.shared.status.get().restored_at,
+            restored_at: self.services.status.get().restored_at,
             staffed: queue_now.staffed,
             waiting: queue_now.waiting,
             center: place.center(),
-            queues: &*self.shared.queue_stats,
+            queues: &*self.services.queue_stats,
             masks: place.masks(),
         }
     }
 
     /// Waits for the next configuration or absence.
     pub(super) fn watch_center(&mut self) {
-        let changed = self.shared.centers.changed(&self.center);
+        let changed = self.services.centers.changed(&self.center);
         self.wait(async move {
             changed.await;
             Completion::CenterChanged
@@ -43,7 +43,7 @@ impl Worker {
 
     /// Applies the active configuration to all open journals.
     pub(super) fn on_center_changed(&mut self, journals: &mut Journals) {
-        let before = std::mem::replace(&mut self.center, self.shared.centers.current());
+        let before = std::mem::replace(&mut self.center, self.services.centers.current());
         self.watch_center();
         super::effects::delivery::forget_removed_destinations(&before, &self.center);
         for journal in journals.all_open() {
@@ -57,7 +57,7 @@ impl Worker {
         let center = self.center.clone();
         let requests = match &journal.machine {
             Machine::Agent(day, _) => {
-                let knew = self.shared.centers.knew(day.agent());
+                let knew = self.services.centers.knew(day.agent());
                 let acts = for_agent(day, before, &center, knew).into_iter();
                 acts.map(|act| PendingInput::Agent(ToAgent::Act(self.random_id(), act, Reply::Nobody)))
                     .collect()
@@ -68,7 +68,7 @@ impl Worker {
     }
 
     fn random_id(&self) -> MessageId {
-        MessageId(format!("center-{:032x}", self.shared.runtime.random()))
+        MessageId(format!("center-{:032x}", self.services.runtime.random()))
     }
 
     /// The inputs that rename parties, and remove those who have lost a role or unit.

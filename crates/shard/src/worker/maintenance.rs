@@ -23,7 +23,7 @@ const RESTART_AFTER: Duration = Duration::from_secs(30);
 
 /// The jobs of one epoch. Dropping it tells them to stop.
 pub(super) struct Maintenance {
-    shared: WorkerServices,
+    services: WorkerServices,
     lease: Arc<dyn Lease>,
     stop: StopJobs,
 }
@@ -41,14 +41,15 @@ impl StopJobs {
 }
 
 impl Maintenance {
-    pub(super) fn new(shared: WorkerServices, shard: u16, epoch: Epoch, stop: StopJobs) -> Self {
-        let lease = EpochLease { shared: shared.clone(), shard, stamps: Mutex::new(ListClock::new(epoch)) };
-        Self { shared, lease: Arc::new(lease), stop }
+    pub(super) fn new(services: WorkerServices, shard: u16, epoch: Epoch, stop: StopJobs) -> Self {
+        let lease =
+            EpochLease { services: services.clone(), shard, stamps: Mutex::new(ListClock::new(epoch)) };
+        Self { services, lease: Arc::new(lease), stop }
     }
 
     /// Starts every job that is registered now or later.
     pub(super) async fn run(self) -> Infallible {
-        let mut registered = self.shared.maintenance_jobs.subscribe();
+        let mut registered = self.services.maintenance_jobs.subscribe();
         let mut started = 0;
         loop {
             let jobs = registered.borrow_and_update().clone();
@@ -62,9 +63,9 @@ impl Maintenance {
 
     fn start(&self, job: Arc<dyn MaintenanceJob>) {
         let lease = self.lease.clone();
-        let runtime = self.shared.runtime.clone();
+        let runtime = self.services.runtime.clone();
         let mut stop = self.stop.0.subscribe();
-        self.shared.runtime.spawn(Box::pin(async move {
+        self.services.runtime.spawn(Box::pin(async move {
             let stopped = stop.wait_for(|is_stopped| *is_stopped).map(drop);
             select(pin!(stopped), pin!(supervise(&*job, &lease, &*runtime))).await;
         }));
@@ -86,7 +87,7 @@ async fn supervise(job: &dyn MaintenanceJob, lease: &Arc<dyn Lease>, runtime: &d
 
 /// Jobs write to other tables than the worker, so they have their own counter.
 struct EpochLease {
-    shared: WorkerServices,
+    services: WorkerServices,
     shard: u16,
     stamps: Mutex<ListClock>,
 }
@@ -97,11 +98,11 @@ impl Lease for EpochLease {
         if !stamps.nearly_used_up() {
             return Box::pin(std::future::ready(stamps.draw()));
         }
-        let renewal = self.shared.local_shards.renew_epoch(self.shard);
+        let renewal = self.services.local_shards.renew_epoch(self.shard);
         Box::pin(renewal.then(|()| std::future::pending()))
     }
 
     fn confirm(&self) -> BoxFuture<()> {
-        self.shared.fence_checks.confirm()
+        self.services.fence_checks.confirm()
     }
 }

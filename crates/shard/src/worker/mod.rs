@@ -62,7 +62,7 @@ use crate::services::recovery::{PendingRecovery, RecoveryPermit};
 /// What all workers of an incarnation share.
 #[derive(Clone)]
 pub struct WorkerServices {
-    pub services: NodeServices,
+    pub node_services: NodeServices,
     /// The fence checks of the incarnation under which this node owns its shards.
     pub fence_checks: FenceChecks,
 }
@@ -71,7 +71,7 @@ impl std::ops::Deref for WorkerServices {
     type Target = NodeServices;
 
     fn deref(&self) -> &NodeServices {
-        &self.services
+        &self.node_services
     }
 }
 
@@ -168,7 +168,7 @@ pub enum End {
 
 /// The worker of one shard.
 pub struct Worker {
-    shared: WorkerServices,
+    services: WorkerServices,
     shard: u16,
     epoch: Epoch,
     /// The monotonic time behind timers and each journal's clock.
@@ -243,16 +243,16 @@ enum Work {
 impl Worker {
     /// The worker of a shard that was just granted.
     #[must_use]
-    pub fn new(shared: WorkerServices, shard: u16, epoch: Epoch, inbox: mpsc::Receiver<Msg>) -> Self {
-        let steady = Steady::new(shared.runtime.clone());
+    pub fn new(services: WorkerServices, shard: u16, epoch: Epoch, inbox: mpsc::Receiver<Msg>) -> Self {
+        let steady = Steady::new(services.runtime.clone());
         Self {
             stamps: ListClock::new(epoch),
-            center: shared.centers.current(),
+            center: services.centers.current(),
             now: steady.now(),
             steady,
             clock_offset: 0,
-            matchmaker_moves: shared.local_shards.matchmaker_moves(),
-            shared,
+            matchmaker_moves: services.local_shards.matchmaker_moves(),
+            services,
             shard,
             epoch,
             inbox,
@@ -298,7 +298,7 @@ impl Worker {
     }
 
     async fn serve(mut self, journals: &mut Journals) -> End {
-        let fenced = self.shared.fence_checks.fenced();
+        let fenced = self.services.fence_checks.fenced();
         self.wait(async move {
             fenced.await;
             Completion::Fenced
@@ -345,7 +345,7 @@ impl Worker {
         match msg {
             Msg::Session(id, message) => {
                 if matches!(message, ToSession::Act(..)) {
-                    self.shared.recovery.asked();
+                    self.services.recovery.asked();
                 }
                 self.deliver(journals, Key::Session(id), PendingInput::Session(message));
             }
@@ -464,7 +464,7 @@ impl Worker {
 
     /// Sends a write whose outcome does not matter.
     fn write_best_effort(&mut self, mutations: Vec<Mutation>) {
-        let write = self.shared.rows.write(Batch { mutations });
+        let write = self.services.rows.write(Batch { mutations });
         self.wait(async move {
             let _ = write.await;
             Completion::Nothing
@@ -472,7 +472,7 @@ impl Worker {
     }
 
     fn notify_matchmaker(&self, message: ToMatchmaker) -> bool {
-        self.shared.local_shards.notify_matchmaker(message)
+        self.services.local_shards.notify_matchmaker(message)
     }
 }
 

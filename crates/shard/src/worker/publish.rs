@@ -64,7 +64,7 @@ impl Worker {
         if covered.publish.is_empty() && covered.replaced.is_empty() {
             return;
         }
-        match self.shared.fence_checks.now() {
+        match self.services.fence_checks.now() {
             Some(FenceState::Clean) => self.on_clean_check(journals, covered),
             Some(FenceState::Fenced) => self.on_fenced(),
             None => self.check_later(covered),
@@ -81,7 +81,7 @@ impl Worker {
         if waiting >= limits::SESSION_HELD {
             return caller.reject(shed("session_queue"));
         }
-        match self.shared.fence_checks.now() {
+        match self.services.fence_checks.now() {
             Some(FenceState::Clean) => caller.reject(rejection.into()),
             Some(FenceState::Fenced) => self.on_fenced(),
             None => self.check_later(Covered { ahead: vec![(caller, rejection)], ..Covered::default() }),
@@ -114,7 +114,7 @@ impl Worker {
 
     /// Waits for the first fence check that starts after now, together with whatever else needs that check.
     fn check_later(&mut self, mut covered: Covered) {
-        let check = self.shared.fence_checks.request();
+        let check = self.services.fence_checks.request();
         if let Some((number, waiting)) = self.checking.back_mut()
             && *number == check
         {
@@ -133,7 +133,7 @@ impl Worker {
     /// Waits for the oldest check that is needed. Later ones are awaited after it.
     fn await_check(&mut self) {
         if let Some((check, _)) = self.checking.front() {
-            let served = self.shared.fence_checks.answered(*check);
+            let served = self.services.fence_checks.answered(*check);
             self.wait(async move { Completion::FenceChecked(served.await) });
         }
     }
@@ -256,11 +256,11 @@ impl Worker {
                 AfterPublish::ToAgent(agent, reservation, agent_reply) => {
                     // The matchmaker evidently missed that no agent is needed, so it is notified again.
                     journal.announced |= agent_reply == ReservationReply::Denied;
-                    self.shared.local_shards.notify_agent(&agent, ToAgent::Reply(reservation, agent_reply));
+                    self.services.local_shards.notify_agent(&agent, ToAgent::Reply(reservation, agent_reply));
                 }
                 AfterPublish::ToSession(session, message) => {
                     let JournalId::Agent(agent, _) = &journal.id else { continue };
-                    self.shared
+                    self.services
                         .local_shards
                         .notify_session(session, ToSession::Agent(agent.clone(), message));
                 }
@@ -276,7 +276,7 @@ impl Worker {
     /// The first acknowledgement of an epoch ends the measured takeover time.
     fn record_acknowledgement(&mut self) {
         if !std::mem::replace(&mut self.has_acknowledged, true) {
-            self.shared.takeover_log.acknowledged(self.shard, self.epoch);
+            self.services.takeover_log.acknowledged(self.shard, self.epoch);
         }
     }
 

@@ -20,7 +20,7 @@ impl Worker {
     ) {
         self.stopping = Some(done);
         let draining = self.begin_draining(journals);
-        let late = self.shared.runtime.sleep(within.saturating_add(draining));
+        let late = self.services.runtime.sleep(within.saturating_add(draining));
         self.wait(async move {
             late.await;
             Completion::StopNow

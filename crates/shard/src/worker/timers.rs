@@ -22,7 +22,7 @@ impl Worker {
             return;
         }
         let wait = at.since(self.steady.now()).max(1);
-        self.sleep = Some((at, self.shared.runtime.sleep(Duration::from_millis(wait))));
+        self.sleep = Some((at, self.services.runtime.sleep(Duration::from_millis(wait))));
     }
 
     /// The worker's monotonic time, for durations.
@@ -43,7 +43,7 @@ impl Worker {
     /// Advances the worker's time, and detects an adjustment of the wall clock.
     pub(super) fn read_clocks(&mut self) {
         self.now = self.steady.now();
-        let offset = self.shared.runtime.now().ahead_of(self.now());
+        let offset = self.services.runtime.now().ahead_of(self.now());
         if offset.abs_diff(self.clock_offset) > limits::CLOCK_NEAR {
             self.clock_offset = offset;
         }
@@ -122,7 +122,7 @@ impl Worker {
         }
         match &journal.machine {
             Machine::Session(session, presence) => {
-                let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
+                let place = self.services.centers.place(session.service(), false, self.wall_clock())?;
                 // A session's deadlines must not depend on the queue, which it cannot observe while dormant.
                 let rules =
                     DecisionContext { staffed: true, waiting: 0, ..self.rules(&place, journal.clock_offset) };

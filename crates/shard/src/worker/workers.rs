@@ -33,7 +33,7 @@ pub struct Ended {
 
 /// The workers of one incarnation.
 pub struct ShardWorkers {
-    shared: WorkerServices,
+    services: WorkerServices,
     ended: mpsc::Sender<Ended>,
     /// Stops the maintenance jobs of the latest epoch.
     jobs: Mutex<StopJobs>,
@@ -44,27 +44,27 @@ impl ShardWorkers {
     #[must_use]
     pub fn new(services: &NodeServices, fence_checks: FenceChecks) -> (Arc<Self>, mpsc::Receiver<Ended>) {
         let (ended, ends) = mpsc::channel(usize::from(services.local_shards.count()) + 1);
-        let shared = WorkerServices { services: services.clone(), fence_checks };
-        (Arc::new(Self { shared, ended, jobs: Mutex::default() }), ends)
+        let worker_services = WorkerServices { node_services: services.clone(), fence_checks };
+        (Arc::new(Self { services: worker_services, ended, jobs: Mutex::default() }), ends)
     }
 
     /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.
     pub fn start(&self, shard: u16, epoch: Epoch) {
         let directory = self.directory(shard, epoch);
-        let inbox = self.shared.local_shards.enter(shard);
-        if shard == place::shard_of_matchmaker(self.shared.local_shards.count()) {
+        let inbox = self.services.local_shards.enter(shard);
+        if shard == place::shard_of_matchmaker(self.services.local_shards.count()) {
             self.start_matchmaker();
         }
-        let overviews = self.shared.overviews.clone();
+        let overviews = self.services.overviews.clone();
         overviews.enter(shard, epoch);
-        let worker = Box::pin(Worker::new(self.shared.clone(), shard, epoch, inbox).run());
+        let worker = Box::pin(Worker::new(self.services.clone(), shard, epoch, inbox).run());
         // The directory is dropped when the worker ends, so it never responds after a release (rule 13).
         let worker = AssertUnwindSafe(select(worker, directory).map(|ended| match ended {
             Either::Left((end, _)) => end,
             Either::Right((never, _)) => match never {},
         }));
         let ended = self.ended.clone();
-        self.shared.runtime.spawn(Box::pin(async move {
+        self.services.runtime.spawn(Box::pin(async move {
             // A worker that panicked has lost its in-memory state, and must never continue in the same epoch.
             let how = worker.catch_unwind().await.ok();
             overviews.leave(shard, epoch);
@@ -76,19 +76,19 @@ impl ShardWorkers {
     /// Restarts a shard in its next epoch, on a node that owns all shards.
     pub fn renew(&self, ended: &Ended) {
         self.start(ended.shard, Epoch::new(ended.epoch.generation(), ended.epoch.counter() + 1));
-        self.shared.local_shards.owners_changed();
+        self.services.local_shards.owners_changed();
     }
 
     /// Stops a shard's worker permanently, once it has no writes in flight or `within` has passed.
     pub async fn stop(&self, shard: u16, within: Duration) {
-        if shard == place::shard_of_matchmaker(self.shared.local_shards.count()) {
-            self.shared.local_shards.leave_matchmaker();
+        if shard == place::shard_of_matchmaker(self.services.local_shards.count()) {
+            self.services.local_shards.leave_matchmaker();
         }
-        if shard == place::shard_of_directory(self.shared.local_shards.count()) {
+        if shard == place::shard_of_directory(self.services.local_shards.count()) {
             let jobs = self.jobs.lock().clone();
             jobs.stop().await;
         }
-        let Some(worker) = self.shared.local_shards.leave(shard) else { return };
+        let Some(worker) = self.services.local_shards.leave(shard) else { return };
         let (done, ended) = oneshot::channel();
         // Wait for room in the queue, so that the stop keeps its place after earlier messages.
         if worker.send(Msg::Stop(done, within)).await.is_ok() {
@@ -99,17 +99,17 @@ impl ShardWorkers {
 
     /// Ends the incarnation immediately: no more publishing, responses or fence checks.
     pub fn end(&self) {
-        self.shared.fence_checks.end();
-        self.shared.local_shards.leave_matchmaker();
-        for shard in 0..self.shared.local_shards.count() {
-            drop(self.shared.local_shards.leave(shard));
+        self.services.fence_checks.end();
+        self.services.local_shards.leave_matchmaker();
+        for shard in 0..self.services.local_shards.count() {
+            drop(self.services.local_shards.leave(shard));
         }
     }
 
     /// A future that runs the contact directory and the maintenance jobs if `shard` hosts them. It never
     /// completes.
     fn directory(&self, shard: u16, epoch: Epoch) -> BoxFuture<Infallible> {
-        let WorkerServices { services, fence_checks } = &self.shared;
+        let WorkerServices { node_services: services, fence_checks } = &self.services;
         if shard != place::shard_of_directory(services.local_shards.count()) {
             return Box::pin(std::future::pending());
         }
@@ -117,15 +117,19 @@ impl ShardWorkers {
         let directory = directory.run(services.local_shards.enter_directory());
         let stop = StopJobs::default();
         *self.jobs.lock() = stop.clone();
-        let maintenance = Maintenance::new(self.shared.clone(), shard, epoch, stop).run();
+        let maintenance = Maintenance::new(self.services.clone(), shard, epoch, stop).run();
         Box::pin(join(directory, maintenance).map(|(never, _)| never))
     }
 
     fn start_matchmaker(&self) {
-        let inbox = self.shared.local_shards.enter_matchmaker();
-        let known = (self.shared.centers.clone(), self.shared.queue_stats.clone());
-        let matchmaker =
-            MatchmakerTask::new(self.shared.runtime.clone(), self.shared.local_shards.clone(), known, inbox);
-        self.shared.runtime.spawn(Box::pin(matchmaker.run()));
+        let inbox = self.services.local_shards.enter_matchmaker();
+        let known = (self.services.centers.clone(), self.services.queue_stats.clone());
+        let matchmaker = MatchmakerTask::new(
+            self.services.runtime.clone(),
+            self.services.local_shards.clone(),
+            known,
+            inbox,
+        );
+        self.services.runtime.spawn(Box::pin(matchmaker.run()));
     }
 }

@@ -26,34 +26,34 @@ const SOCKET: &str = "/v1/agents/me/ws";
 const READ_ATTEMPTS: usize = 3;
 
 /// The middleware of the staff listener. Authenticates once and leaves the result for the `Staff` extractor.
-pub async fn enforce(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
+pub async fn enforce(State(state): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let (mut parts, body) = request.into_parts();
-    match admit(&mut parts, &shared).await.filter(|_| parts.uri.path() != SOCKET) {
+    match admit(&mut parts, &state).await.filter(|_| parts.uri.path() != SOCKET) {
         None => next.run(Request::from_parts(parts, body)).await,
-        Some(grant) if parts.method == Method::GET => read(&shared, grant, parts, next).await,
-        Some(grant) => write(&shared, grant, Request::from_parts(parts, body), next).await,
+        Some(grant) if parts.method == Method::GET => read(&state, grant, parts, next).await,
+        Some(grant) => write(&state, grant, Request::from_parts(parts, body), next).await,
     }
 }
 
-async fn admit(parts: &mut Parts, shared: &ApiState) -> Option<Grant> {
-    let caller = authenticate(parts, shared).await;
+async fn admit(parts: &mut Parts, state: &ApiState) -> Option<Grant> {
+    let caller = authenticate(parts, state).await;
     let grant = caller.as_ref().ok().map(|caller| caller.grant.clone());
     parts.extensions.insert(caller);
     grant
 }
 
-async fn read(shared: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: Next) -> Response {
+async fn read(state: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: Next) -> Response {
     for _ in 0..READ_ATTEMPTS {
         let handler = next.clone().run(Request::from_parts(parts.clone(), Body::empty()));
         let result = tokio::select! {
             biased;
-            response = handler => grant.check(shared).map(|()| response),
-            lapse = grant.clone().lapsed(Arc::clone(shared)) => Err(lapse),
+            response = handler => grant.check(state).map(|()| response),
+            lapse = grant.clone().lapsed(Arc::clone(state)) => Err(lapse),
         };
         if let Ok(response) = result {
-            return guard_response(shared, grant, response);
+            return guard_response(state, grant, response);
         }
-        match admit(&mut parts, shared).await {
+        match admit(&mut parts, state).await {
             Some(current) => grant = current,
             None => return rejection(Lapse::Ended).into_response(),
         }
@@ -62,11 +62,11 @@ async fn read(shared: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: 
 }
 
 /// A client cannot keep a right by sending the headers early and the body late.
-async fn write(shared: &Arc<ApiState>, grant: Grant, request: Request, next: Next) -> Response {
+async fn write(state: &Arc<ApiState>, grant: Grant, request: Request, next: Next) -> Response {
     let lapsed = Arc::new(OnceLock::new());
     let note = Arc::clone(&lapsed);
-    let request = request
-        .map(|body| guard(shared, grant, body, move |lapse| Err((*note.get_or_init(|| lapse)).into())));
+    let request =
+        request.map(|body| guard(state, grant, body, move |lapse| Err((*note.get_or_init(|| lapse)).into())));
     let response = next.run(request).await;
     match lapsed.get() {
         Some(lapse) if !response.status().is_success() => rejection(*lapse).into_response(),
@@ -86,7 +86,7 @@ fn rejection(lapse: Lapse) -> Problem {
 
 /// Ends a streamed response when the grant lapses: SSE with a final event, anything else by aborting the body.
 #[must_use]
-pub fn guard_response(shared: &Arc<ApiState>, grant: Grant, response: Response) -> Response {
+pub fn guard_response(state: &Arc<ApiState>, grant: Grant, response: Response) -> Response {
     if response.body().size_hint().exact().is_some() {
         return response;
     }
@@ -100,29 +100,29 @@ pub fn guard_response(shared: &Arc<ApiState>, grant: Grant, response: Response) 
             Lapse::Changed => Ok(Bytes::from_static(b"event: ended\ndata: {\"resume\":true}\n\n")),
         }
     };
-    response.map(|body| guard(shared, grant, body, last))
+    response.map(|body| guard(state, grant, body, last))
 }
 
 /// Passes a body through while the grant is valid, and ends it with `last` when it is not.
 fn guard(
-    shared: &Arc<ApiState>,
+    api: &Arc<ApiState>,
     grant: Grant,
     body: Body,
     last: impl FnOnce(Lapse) -> Result<Bytes, BoxError> + Send + 'static,
 ) -> Body {
     let left = body.size_hint().exact();
-    let lapsed = Box::pin(grant.clone().lapsed(Arc::clone(shared)));
-    let state = (Arc::clone(shared), grant, body.into_data_stream(), lapsed, last);
+    let lapsed = Box::pin(grant.clone().lapsed(Arc::clone(api)));
+    let state = (Arc::clone(api), grant, body.into_data_stream(), lapsed, last);
     let chunks = stream::unfold(Some(state), |state| async move {
-        let (shared, grant, mut chunks, mut lapsed, last) = state?;
+        let (api, grant, mut chunks, mut lapsed, last) = state?;
         let next = tokio::select! {
             biased;
-            chunk = chunks.next() => grant.check(&shared).map(|()| chunk),
+            chunk = chunks.next() => grant.check(&api).map(|()| chunk),
             lapse = &mut lapsed => Err(lapse),
         };
         match next {
             Ok(chunk) => {
-                Some((chunk?.map_err(axum::Error::into_inner), Some((shared, grant, chunks, lapsed, last))))
+                Some((chunk?.map_err(axum::Error::into_inner), Some((api, grant, chunks, lapsed, last))))
             }
             Err(lapse) => Some((last(lapse), None)),
         }

@@ -19,10 +19,10 @@ use crate::auth::grant::{Grant, Holder};
 impl Holder {
     /// The holder's current roles and units; `None` once the credential is revoked or removed.
     #[must_use]
-    pub fn who(&self, shared: &ApiState) -> Option<Principal> {
-        let center = shared.center();
+    pub fn who(&self, state: &ApiState) -> Option<Principal> {
+        let center = state.center();
         match self {
-            Self::Agent { .. } if self.is_revoked(shared) => None,
+            Self::Agent { .. } if self.is_revoked(state) => None,
             Self::Agent { agent, renewal, .. } => {
                 let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known))?;
                 Some(Principal {
@@ -44,9 +44,9 @@ impl Holder {
         }
     }
 
-    fn is_revoked(&self, shared: &ApiState) -> bool {
+    fn is_revoked(&self, state: &ApiState) -> bool {
         let Self::Agent { agent, device, renewal } = self else { return false };
-        let access = shared.sessions().access();
+        let access = state.sessions().access();
         access.is_none_or(|access| access.cutoff(agent, device).is_some_and(|cutoff| renewal.until <= cutoff))
     }
 }
@@ -71,8 +71,8 @@ impl Grant {
 
     /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant
     /// becomes invalid when team reading is disabled.
-    pub(crate) fn bound_to_team_reading(self, shared: &ApiState) -> Self {
-        Self { rights: if shared.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
+    pub(crate) fn bound_to_team_reading(self, state: &ApiState) -> Self {
+        Self { rights: if state.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
     }
 
     /// The same grant for a socket or a link, which outlive the token that they were requested with.
@@ -82,56 +82,55 @@ impl Grant {
     }
 
     /// Whether the grant is still valid.
-    pub fn check(&self, shared: &ApiState) -> Result<(), Lapse> {
-        if self.expires.is_some_and(|expires| expires <= shared.runtime.patient()) {
+    pub fn check(&self, state: &ApiState) -> Result<(), Lapse> {
+        if self.expires.is_some_and(|expires| expires <= state.runtime.patient()) {
             return Err(Lapse::Ended);
         }
-        let who = self.holder.who(shared).ok_or(Lapse::Ended)?;
+        let who = self.holder.who(state).ok_or(Lapse::Ended)?;
         let rights = fingerprint(&who.roles, &who.units);
-        let is_current =
-            self.rights == rights || self.rights == !rights && shared.center().has_team_reading();
+        let is_current = self.rights == rights || self.rights == !rights && state.center().has_team_reading();
         if is_current { Ok(()) } else { Err(Lapse::Changed) }
     }
 
     /// Like [`Self::check`], but cheap enough for every frame of a socket. `passed` remembers the configuration
     /// of the last success; until that changes, only an expiry or a revocation can end the grant.
-    pub(crate) fn recheck(&self, shared: &ApiState, passed: &mut Weak<Center>) -> Result<(), Lapse> {
-        let center = shared.center();
-        if passed.as_ptr() != Arc::as_ptr(&center) || self.expires.is_some() || self.holder.is_revoked(shared)
+    pub(crate) fn recheck(&self, state: &ApiState, passed: &mut Weak<Center>) -> Result<(), Lapse> {
+        let center = state.center();
+        if passed.as_ptr() != Arc::as_ptr(&center) || self.expires.is_some() || self.holder.is_revoked(state)
         {
-            self.check(shared)?;
+            self.check(state)?;
             *passed = Arc::downgrade(&center);
         }
         Ok(())
     }
 
     /// Completes when the grant is no longer valid.
-    pub async fn lapsed(self, shared: Arc<ApiState>) -> Lapse {
-        let Some(access) = shared.sessions().access() else { return Lapse::Ended };
+    pub async fn lapsed(self, state: Arc<ApiState>) -> Lapse {
+        let Some(access) = state.sessions().access() else { return Lapse::Ended };
         loop {
             // Subscribe before checking, so that no change is missed in between.
             let revoked = match &self.holder {
                 Holder::Agent { agent, .. } => access.changed_for(agent),
                 Holder::Key { .. } => access.changed(),
             };
-            let reconfigured = shared.sessions().renewed(shared.center().version);
-            if let Err(lapse) = self.check(&shared) {
+            let reconfigured = state.sessions().renewed(state.center().version);
+            if let Err(lapse) = self.check(&state) {
                 return lapse;
             }
             tokio::select! {
                 () = revoked => {}
                 () = reconfigured => {}
-                () = expiry(&shared, self.expires) => {}
+                () = expiry(&state, self.expires) => {}
             }
         }
     }
 }
 
 /// Completes when a token expires; never for `None`.
-pub async fn expiry(shared: &ApiState, expires: Option<Time>) {
+pub async fn expiry(state: &ApiState, expires: Option<Time>) {
     match expires {
         Some(expires) => {
-            shared.runtime.sleep(Duration::from_millis(expires.since(shared.runtime.patient()))).await;
+            state.runtime.sleep(Duration::from_millis(expires.since(state.runtime.patient()))).await;
         }
         None => std::future::pending().await,
     }

@@ -21,8 +21,8 @@ impl Caller {
     /// The backlog, with the same scope as the caller's reports.
     pub async fn backlog(&self, selection: Selection) -> Result<Backlog, Problem> {
         let selection = self.reports()?.narrowed(selection)?;
-        let overview = recent_overview(&self.shared, &*self.router).await.overview;
-        let mut tally = Tally::new(&selection, self.shared.runtime.now());
+        let overview = recent_overview(&self.state, &*self.router).await.overview;
+        let mut tally = Tally::new(&selection, self.state.runtime.now());
         tally.is_partial = !overview.silent.is_empty();
         let reads: Vec<_> = selection.units.iter().map(|unit| self.router.backlog(unit.clone())).collect();
         let mut backlogs = stream::iter(reads).buffered(CONCURRENT_UNITS);

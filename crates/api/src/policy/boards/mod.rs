@@ -127,18 +127,18 @@ impl BoardFeed {
 
 /// An account's frame, with a hash of everything in it except the time.
 pub fn board_frame(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     feed: &BoardFeed,
     seen: &Seen,
     who: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
 ) -> Option<(u64, Utf8Bytes)> {
     let router = &*feed.0;
-    let snapshot = shared.boards.snapshot(router, seen);
+    let snapshot = state.boards.snapshot(router, seen);
     let view = View { center: &snapshot.center, who, parts };
     let group = Arc::clone(snapshot.groups.lock().entry(GroupKey::of(&view)).or_insert_with(|| {
         Arc::new(Group {
-            today: if view.shows(BoardPart::Today) { today::latest(shared, router, who) } else { None },
+            today: if view.shows(BoardPart::Today) { today::latest(state, router, who) } else { None },
             follow_ups: latest_follow_up_count(router, who),
             unattended: Unattended::latest(router, who),
             frame: OnceLock::new(),
@@ -162,14 +162,14 @@ pub fn board_frame(
 /// the same for a whole team, so one task renders it at each refresh, and the team's sockets sleep. Other boards
 /// get `None`.
 pub fn team_board_changed(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     feed: &BoardFeed,
     who: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
     shown: u64,
 ) -> Option<BoxFuture<()>> {
     let parts = parts.filter(|parts| parts.iter().eq([&BoardPart::Queues]))?;
-    let mut teams = shared.boards.teams.lock();
+    let mut teams = state.boards.teams.lock();
     let center = feed.0.center();
     let view = View { center: &center, who, parts: Some(parts) };
     let key = (GroupKey::of(&view), view.account()?.1.queues.clone());
@@ -177,13 +177,13 @@ pub fn team_board_changed(
         Entry::Occupied(team) => team.get().subscribe(),
         Entry::Vacant(team) => {
             let (sender, receiver) = watch::channel(shown);
-            let task = render_for_team(shared.clone(), feed.clone(), who.clone(), center, sender.clone());
-            let (shared, key) = (shared.clone(), team.key().clone());
+            let task = render_for_team(state.clone(), feed.clone(), who.clone(), center, sender.clone());
+            let (state, key) = (state.clone(), team.key().clone());
             team.insert(sender);
-            shared
+            state
                 .clone()
                 .runtime
-                .spawn(Box::pin(task.map(move |()| drop(shared.boards.teams.lock().remove(&key)))));
+                .spawn(Box::pin(task.map(move |()| drop(state.boards.teams.lock().remove(&key)))));
             receiver
         }
     };
@@ -193,7 +193,7 @@ pub fn team_board_changed(
 
 /// Publishes the hash of a team's board, until nobody waits for it or the configuration changes the teams.
 async fn render_for_team(
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     feed: BoardFeed,
     who: Principal,
     center: Arc<Center>,
@@ -210,7 +210,7 @@ async fn render_for_team(
             return;
         }
         let now = seen.borrow().clone();
-        let Some((hash, _)) = board_frame(&shared, &feed, &now, &who, Some(&parts)) else { return };
+        let Some((hash, _)) = board_frame(&state, &feed, &now, &who, Some(&parts)) else { return };
         sender.send_if_modified(|known| std::mem::replace(known, hash) != hash);
     }
 }

@@ -45,9 +45,9 @@ pub struct TodayCache {
     due: Mutex<u64>,
 }
 
-fn current_day(shared: &ApiState, center: &Center) -> Option<Period> {
+fn current_day(state: &ApiState, center: &Center) -> Option<Period> {
     let zone = Zone::named(center.report_zone()).ok()?;
-    let date = zone.date(Quarter::containing(shared.runtime.now().0));
+    let date = zone.date(Quarter::containing(state.runtime.now().0));
     Period::day(zone, date).ok()
 }
 
@@ -64,17 +64,17 @@ async fn read(rows: &dyn Rows, center: &Center, period: Period) -> Result<DayFig
 }
 
 /// Starts a read if one is due, and returns whether it did.
-fn refresh(shared: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> bool {
-    let mut due = shared.today.due.lock();
-    if shared.runtime.monotonic() < *due {
+fn refresh(api: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> bool {
+    let mut due = api.today.due.lock();
+    if api.runtime.monotonic() < *due {
         return false;
     }
     *due = u64::MAX;
     drop(due);
-    let state = Arc::clone(shared);
+    let state = Arc::clone(api);
     let rows = router.journals().rows();
     let center = router.center();
-    shared.runtime.spawn(Box::pin(async move {
+    api.runtime.spawn(Box::pin(async move {
         let cache = &state.today;
         match read(&*rows, &center, period).await {
             Ok(figures) => drop(cache.figures.send_replace(Some(Arc::new(figures)))),
@@ -86,35 +86,35 @@ fn refresh(shared: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> 
 }
 
 /// The day whose figures the caller may see.
-fn visible_day(shared: &ApiState, center: &Center, who: &Principal) -> Option<Period> {
+fn visible_day(state: &ApiState, center: &Center, who: &Principal) -> Option<Period> {
     let is_allowed = Rights::new(center, who).unit_wide(Permission::ReadReports);
-    is_allowed.then(|| current_day(shared, center))?
+    is_allowed.then(|| current_day(state, center))?
 }
 
 /// The latest figures, unless the caller may not see any or they are of another day. Old ones are refreshed in
 /// the background.
-pub fn latest(shared: &Arc<ApiState>, router: &dyn StaffRouter, who: &Principal) -> Option<Arc<DayFigures>> {
-    let period = visible_day(shared, &router.center(), who)?;
-    let figures = shared.today.figures.borrow().clone().filter(|figures| figures.period == period);
-    refresh(shared, router, period);
+pub fn latest(state: &Arc<ApiState>, router: &dyn StaffRouter, who: &Principal) -> Option<Arc<DayFigures>> {
+    let period = visible_day(state, &router.center(), who)?;
+    let figures = state.today.figures.borrow().clone().filter(|figures| figures.period == period);
+    refresh(state, router, period);
     figures
 }
 
 /// Like [`latest`], but waits briefly if a refresh is due.
 pub async fn recent(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     router: &dyn StaffRouter,
     who: &Principal,
 ) -> Option<Arc<DayFigures>> {
-    let period = visible_day(shared, &router.center(), who)?;
-    let mut figures = shared.today.figures.subscribe();
-    if refresh(shared, router, period) {
+    let period = visible_day(state, &router.center(), who)?;
+    let mut figures = state.today.figures.subscribe();
+    if refresh(state, router, period) {
         tokio::select! {
             _ = figures.changed() => {}
-            () = shared.runtime.sleep(REFRESH_TIMEOUT) => {}
+            () = state.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
-    latest(shared, router, who)
+    latest(state, router, who)
 }
 
 impl DayFigures {

@@ -29,13 +29,13 @@ const MAX_AGE_MS: u64 = 1_500;
 const REFRESH_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The overview of all nodes, which is refreshed first if it is old.
-pub(crate) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
+pub(crate) async fn recent_overview(state: &ApiState, router: &dyn StaffRouter) -> Seen {
     let mut seen = router.overview();
-    let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
+    let is_stale = state.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
     if is_stale {
         tokio::select! {
             _ = seen.changed() => {}
-            () = shared.runtime.sleep(REFRESH_TIMEOUT) => {}
+            () = state.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
     seen.borrow().clone()

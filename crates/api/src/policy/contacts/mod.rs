@@ -39,7 +39,7 @@ use crate::http::Params;
 
 /// An agent, supervisor or integration.
 pub struct ContactUser {
-    pub shared: Arc<ApiState>,
+    pub state: Arc<ApiState>,
     router: Arc<dyn StaffRouter>,
     pub center: Arc<Center>,
     pub staff: Caller,
@@ -82,13 +82,13 @@ pub struct Editable {
 impl FromRequestParts<Arc<ApiState>> for ContactUser {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let staff = Caller::from_request_parts(parts, shared).await?;
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let staff = Caller::from_request_parts(parts, state).await?;
         staff.rights().require(Permission::FindContacts)?;
         let router = Arc::clone(&staff.router);
-        let center = shared.center();
+        let center = state.center();
         let readable = readable_units(&center, &staff.who.units);
-        Ok(Self { shared: shared.clone(), router, center, staff, readable })
+        Ok(Self { state: state.clone(), router, center, staff, readable })
     }
 }
 
@@ -138,7 +138,7 @@ impl ContactUser {
         target: impl ToString,
         outcome: Result<T, Problem>,
     ) -> Result<T, Problem> {
-        self.shared.audit_access(&self.staff.event(action).object(target), outcome.is_ok());
+        self.state.audit_access(&self.staff.event(action).object(target), outcome.is_ok());
         outcome
     }
 
@@ -157,12 +157,12 @@ impl ContactUser {
         };
         let outcome: Result<Contact, Problem> = outcome.await;
         let mut event = self.staff.event("contact_read").object(id);
-        self.shared.audit(self.staff.name(), event.action, id.to_string(), outcome.is_ok());
+        self.state.audit(self.staff.name(), event.action, id.to_string(), outcome.is_ok());
         // The request may name a conversation or a merged contact, and auditors search by the contact's own id.
         if let Some(own) = outcome.as_ref().ok().map(Contact::id).filter(|own| *own != id) {
             event = event.detail(format!("contact {own}"));
         }
-        self.shared.audit_entry(Class::Access, &event, Outcome::of(outcome.is_ok()));
+        self.state.audit_entry(Class::Access, &event, Outcome::of(outcome.is_ok()));
         outcome.map(OpenContact)
     }
 
@@ -220,7 +220,7 @@ impl ContactUser {
         let session = through_session(params)?
             .filter(|_| self.staff.rights().may(Permission::UseContact))
             .ok_or_else(denied)?;
-        let unit = held_summary(&self.shared, &self.staff, session).await?.head.unit;
+        let unit = held_summary(&self.state, &self.staff, session).await?.head.unit;
         let own = contact_id_of(&*self.router, session).await?;
         if contacts.iter().any(|contact| contact.profile(own).is_some()) {
             Ok(Some(unit))
@@ -256,7 +256,7 @@ impl ContactUser {
     /// The contacts that match the request's search parameter. This is audited.
     pub async fn search(&self, params: &Params) -> Result<Vec<ContactSummary>, Problem> {
         let found = find_contacts(&self.router.contacts(), &self.center, params, &self.readable).await?;
-        self.shared
+        self.state
             .audit_access(&self.staff.event("contact_search").detail(format!("{} found", found.len())), true);
         Ok(self.summaries(&found))
     }
@@ -268,7 +268,7 @@ impl ContactUser {
         limit: usize,
     ) -> Result<(Vec<ContactSummary>, Option<ContactId>), Problem> {
         let event = self.staff.event("contact_search").object("directory");
-        self.shared.audit_access(&event, self.uses_any_contact());
+        self.state.audit_access(&event, self.uses_any_contact());
         if !self.uses_any_contact() {
             let detail = "Only supervisors can list all contacts. Search with `GET /v1/contacts`.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
@@ -329,9 +329,9 @@ impl ContactUser {
     /// A conversation that the caller may link to a contact.
     pub async fn linkable(&self, session: SessionId) -> Result<Linkable, Problem> {
         let summary = if self.uses_any_contact() {
-            own_summary(&self.shared, &self.staff, session).await?.0
+            own_summary(&self.state, &self.staff, session).await?.0
         } else {
-            held_summary(&self.shared, &self.staff, session).await?
+            held_summary(&self.state, &self.staff, session).await?
         };
         self.staff.rights().require(Permission::UseContact)?;
         Ok(Linkable(summary))
@@ -359,7 +359,7 @@ impl ContactUser {
         let change = Change::Relink { conversation, contact, identifiers: identifiers.clone() };
         let written = self.change(id.clone(), change).await?;
         if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
-            notify_session(&self.shared, head.id, link).await?;
+            notify_session(&self.state, head.id, link).await?;
         }
         self.staff.redirect_after_link(&id, summary, &identifiers, held.as_ref()).await?;
         Ok(written)
@@ -374,12 +374,12 @@ fn stable_id(contact: &Contact, requested: ContactId) -> ContactId {
 impl Caller {
     /// Sends a change to the directory, unless a legal hold forbids it.
     pub(super) async fn change_contact(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
-        if self.shared.privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
+        if self.state.privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
             return Err(Code::OnHold.into());
         }
         let request = ChangeRequest { author: self.name(), id, change };
         let written = self.router.change_contact(request.clone()).await.map_err(problem)?;
-        let log = ContactLog { shared: &self.shared, router: &*self.router, author: &request.author };
+        let log = ContactLog { state: &self.state, router: &*self.router, author: &request.author };
         log.record(&request.change, written.contact).await;
         Ok(written)
     }
@@ -402,7 +402,7 @@ async fn selected_contact(user: &ContactUser, params: &Params) -> Result<Option<
 
 /// Adds the `identified` event to an open conversation. If this fails, the client's retry completes it.
 pub(super) async fn notify_session(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     link: Identification,
 ) -> Result<(), Problem> {
@@ -414,7 +414,7 @@ pub(super) async fn notify_session(
         after: None,
         act: Act::Identified(Identified::new(link, Seq(0))),
     };
-    match shared.router.ask(who, session, request).await {
+    match state.router.ask(who, session, request).await {
         Ok(_) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(()),
         Err(error) => Err(error.into()),
     }

@@ -17,7 +17,7 @@ static UNPACKING: Semaphore = Semaphore::const_new(2);
 
 /// Reads a customer's stored copy again if it is a container, and checks and scans its files.
 pub(super) async fn check(
-    shared: &ApiState,
+    state: &ApiState,
     copy: FileCopy,
     name: &str,
     received: &Received,
@@ -29,15 +29,15 @@ pub(super) async fn check(
     if received.bytes > EMAIL_BYTES as u64 {
         return Ok(rules.admit_type(UNKNOWN)?);
     }
-    let files = super::store(shared)?;
+    let files = super::store(state)?;
     let name = name.to_owned();
     let permit = UNPACKING.acquire().await.map_err(|_| Code::Internal)?;
     let pieces: Vec<_> = files.read(copy, (0, received.bytes)).try_collect().await?;
     let (contents, _permit) =
-        shared.blocking(move || (Contents::read(&name, &pieces.concat()), permit)).await?;
+        state.blocking(move || (Contents::read(&name, &pieces.concat()), permit)).await?;
     admit_types(&contents, rules)?;
     if received.scanned {
-        scan(shared, files, &contents, rules).await?;
+        scan(state, files, &contents, rules).await?;
     }
     Ok(())
 }
@@ -58,7 +58,7 @@ fn admit_types(contents: &Contents, rules: &FileRules) -> Result<(), FileRejecti
 
 /// The scanner may not unpack every format that a mail program does.
 async fn scan(
-    shared: &ApiState,
+    state: &ApiState,
     files: &Files,
     contents: &Contents,
     rules: &FileRules,
@@ -66,7 +66,7 @@ async fn scan(
     for file in &contents.files {
         let mut scan = Scanned::begin(files, rules.scan).await?;
         scan.feed(&file.content).await?;
-        scan.passed(shared).await?;
+        scan.passed(state).await?;
     }
     Ok(())
 }

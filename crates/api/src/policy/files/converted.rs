@@ -16,7 +16,7 @@ use crate::policy::ApiState;
 
 /// Returns the SHA-256 of the bytes. After an error, the caller discards the copy.
 pub(crate) async fn receive(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     copy: &mut Upload,
     name: String,
     bytes: u64,
@@ -24,17 +24,17 @@ pub(crate) async fn receive(
 ) -> Result<[u8; 32], Problem> {
     let who = Principal::of(Actor::System);
     let session = copy.copy.session;
-    let summary = shared.sessions().summary(who.clone(), session).await?;
+    let summary = state.sessions().summary(who.clone(), session).await?;
     // The imported event already has the hash of the content.
     let admission =
-        Admission { is_from_channel: true, masks: Masks::default(), ..Admission::new(shared, &summary) };
+        Admission { is_from_channel: true, masks: Masks::default(), ..Admission::new(state, &summary) };
     let id = MessageId(String::new());
     let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
     let mut body = body.into_data_stream();
-    let received = upload::receive(shared, (store(shared)?, copy), (&file, &admission), &mut body).await;
+    let received = upload::receive(state, (store(state)?, copy), (&file, &admission), &mut body).await;
     if received.is_err() {
         // A client that is still sending would see a broken connection instead of the reason.
-        shared.runtime.spawn(Box::pin(upload::drain_body(shared.clone(), body)));
+        state.runtime.spawn(Box::pin(upload::drain_body(state.clone(), body)));
     }
     Ok(received?.sha256)
 }

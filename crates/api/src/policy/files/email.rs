@@ -36,7 +36,7 @@ pub(crate) struct EmailFiles {
 }
 
 struct Form {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     parser: tokio::sync::Mutex<Parser>,
     /// The file at which the search for the text fields ended.
     first: parking_lot::Mutex<Option<FilePart>>,
@@ -44,7 +44,7 @@ struct Form {
 
 /// Stored files that no event refers to yet.
 pub(crate) struct Attached {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     who: Principal,
     session: SessionId,
     admission: Admission,
@@ -68,7 +68,7 @@ impl Form {
         let mut parser = self.parser.lock().await;
         tokio::select! {
             part = parser.next_file() => part,
-            () = self.shared.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => {
+            () = self.state.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => {
                 Err(Code::UploadIncomplete.into())
             }
         }
@@ -87,20 +87,16 @@ impl Drop for Form {
     /// A client that is still sending receives the response only if the server keeps reading.
     fn drop(&mut self) {
         if let Some(rest) = self.parser.get_mut().take_rest() {
-            self.shared.runtime.spawn(Box::pin(drain_body(self.shared.clone(), rest)));
+            self.state.runtime.spawn(Box::pin(drain_body(self.state.clone(), rest)));
         }
     }
 }
 
 impl EmailFiles {
     /// Reads the first part, and none of the files.
-    pub async fn read(
-        shared: Arc<ApiState>,
-        boundary: String,
-        body: Body,
-    ) -> Result<(String, Self), Problem> {
+    pub async fn read(state: Arc<ApiState>, boundary: String, body: Body) -> Result<(String, Self), Problem> {
         let parser = tokio::sync::Mutex::new(Parser::new(&boundary, body));
-        let form = Arc::new(Form { shared, parser, first: parking_lot::Mutex::new(None) });
+        let form = Arc::new(Form { state, parser, first: parking_lot::Mutex::new(None) });
         let first = form.next_file().await?;
         *form.first.lock() = first;
         let mut fields = std::mem::take(&mut form.parser.lock().await.fields);
@@ -128,10 +124,10 @@ impl EmailFiles {
         session: SessionId,
         service: &str,
     ) -> Result<Attached, Problem> {
-        let shared = self.form.shared.clone();
-        let admission = Admission::of_service(&shared, service, self.is_on_channel);
+        let state = self.form.state.clone();
+        let admission = Admission::of_service(&state, service, self.is_on_channel);
         let mut attached = Attached {
-            shared,
+            state,
             who: who.clone(),
             session,
             admission,
@@ -155,7 +151,7 @@ impl EmailFiles {
         }
         for (copy, name, bytes) in self.copied.clone() {
             // The file leaves the system, so it is cleaned whatever its type.
-            let content = text_for_staff(store(&self.form.shared)?.clone(), copy, (0, bytes), bytes);
+            let content = text_for_staff(store(&self.form.state)?.clone(), copy, (0, bytes), bytes);
             attached.add(name, Some(bytes), content).await?;
         }
         if self.is_chat { Ok(()) } else { self.check(&attached.notices) }
@@ -171,7 +167,7 @@ impl EmailFiles {
         }
         let size = |notice: &Notice| if let Notice::File { bytes, .. } = notice { *bytes } else { 0 };
         let limit = u64::from(CONTENT_BYTES);
-        let can_link = self.form.shared.center().public_url().is_some_and(|url| !url.is_empty());
+        let can_link = self.form.state.center().public_url().is_some_and(|url| !url.is_empty());
         if !can_link && notices.iter().map(size).sum::<u64>() > limit {
             let detail = "The files are too large for one email. Sending them as links needs `public_url`.";
             return Err(Problem { limit: Some(limit), ..Problem::field(Code::FileTooLarge, "file", detail) });
@@ -196,12 +192,12 @@ impl Attached {
         let (who, session, id) = (self.who.clone(), self.session, MessageId(String::new()));
         let name = plain_name(&name)?;
         let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length };
-        let files = store(&self.shared)?;
+        let files = store(&self.state)?;
         let slot = files.slots.acquire(session, true);
         let _slot = slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?;
         let mut upload = files.begin(session).await?;
         let mut body = body.into_data_stream();
-        let result = receive(&self.shared, (files, &mut upload), (&file, &self.admission), &mut body).await;
+        let result = receive(&self.state, (files, &mut upload), (&file, &self.admission), &mut body).await;
         let key = upload.copy.key;
         self.uploads.push(upload);
         let received = result?;
@@ -216,7 +212,7 @@ impl Attached {
         let is_shared = match result {
             Ok(receipt) if !receipt.repeated => Some(true),
             // After a failover, the stored email may be this request's own first attempt.
-            Ok(receipt) => first_file(&self.shared, self.who.clone(), self.session, receipt.seq)
+            Ok(receipt) => first_file(&self.state, self.who.clone(), self.session, receipt.seq)
                 .await
                 .map(|it| it.key == key),
             Err(RequestError::Rejected(rejection)) if !matches!(rejection, Rejection::Stale { .. }) => {
@@ -229,7 +225,7 @@ impl Attached {
         } else if is_shared == Some(true) {
             for upload in self.uploads {
                 metrics::files().taken.inc();
-                self.shared.runtime.spawn(Box::pin(upload.keep(self.admission.rules.keep)));
+                self.state.runtime.spawn(Box::pin(upload.keep(self.admission.rules.keep)));
             }
         }
     }
@@ -242,7 +238,7 @@ impl Attached {
 }
 
 /// The first file of the email that starts with this event.
-async fn first_file(shared: &ApiState, who: Principal, session: SessionId, email: Seq) -> Option<FileId> {
-    let page = shared.sessions().page(who, session, Seq(email.0.saturating_sub(1)), 2).await.ok()?;
+async fn first_file(state: &ApiState, who: Principal, session: SessionId, email: Seq) -> Option<FileId> {
+    let page = state.sessions().page(who, session, Seq(email.0.saturating_sub(1)), 2).await.ok()?;
     page.events.iter().find_map(|event| uploaded(event))
 }

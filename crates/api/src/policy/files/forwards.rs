@@ -12,12 +12,12 @@ use crate::policy::{ApiState, Redactable};
 /// A legal hold keeps them. A copy has the file's hash or, if staff sent it with its tokens overwritten, its
 /// name and size.
 pub(crate) async fn remove_copies(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     file: &Shared,
 ) -> Result<(), Problem> {
-    for forward in Redactable::forwards_of(shared, session).await? {
-        if forward.ended_before(file.at) || forward.is_held(shared).await? {
+    for forward in Redactable::forwards_of(state, session).await? {
+        if forward.ended_before(file.at) || forward.is_held(state).await? {
             continue;
         }
         let scan = match forward.scan().await {
@@ -35,8 +35,8 @@ pub(crate) async fn remove_copies(
         visits.await.map_err(unavailable)?;
         let session = forward.session();
         for (seq, key) in copies {
-            repeat_removal(shared, forward.who().clone(), FileCopy { session, key }, seq).await?;
-            if let Some(log) = shared.decisions.get() {
+            repeat_removal(state, forward.who().clone(), FileCopy { session, key }, seq).await?;
+            if let Some(log) = state.decisions.get() {
                 log.record(&Decision::FileRemoved { session, seq, key }).await;
             }
         }

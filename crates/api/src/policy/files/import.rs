@@ -37,25 +37,25 @@ impl FileHost for ChannelFiles {
     }
 
     fn import(&self, download: &Download, file: IncomingFile) -> BoxFuture<Result<(), ImportError>> {
-        let shared = self.0.upgrade();
+        let state = self.0.upgrade();
         let download = download.clone();
         Box::pin(async move {
-            let shared = shared.ok_or_else(|| ImportError::Temporary("the node is stopping".to_owned()))?;
-            import(&shared, &download, file).await.map_err(classify)
+            let state = state.ok_or_else(|| ImportError::Temporary("the node is stopping".to_owned()))?;
+            import(&state, &download, file).await.map_err(classify)
         })
     }
 }
 
-async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
-    let files = store(shared)?;
-    let summary = shared.sessions().summary(Principal::of(Actor::System), download.session).await?;
-    let mut admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
+async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
+    let files = store(state)?;
+    let summary = state.sessions().summary(Principal::of(Actor::System), download.session).await?;
+    let mut admission = Admission { is_from_channel: true, ..Admission::new(state, &summary) };
     admission.rules = email::file_rules(admission.rules, &download.media);
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
         who: Principal::of(download.sender.clone()),
         session: download.session,
-        id: MessageId(format!("attachment-{:032x}", shared.runtime.random())),
+        id: MessageId(format!("attachment-{:032x}", state.runtime.random())),
         after: None,
         name: given_name.clone().unwrap_or_default(),
         audience: Audience::All,
@@ -65,7 +65,7 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
     let mut upload = files.begin(download.session).await?;
     let mut body = Body::from_stream(incoming.chunks).into_data_stream();
     let Received { bytes, mime, sha256, scanned, .. } =
-        match receive(shared, (files, &mut upload), (&file, &admission), &mut body).await {
+        match receive(state, (files, &mut upload), (&file, &admission), &mut body).await {
             Ok(received) => received,
             Err(problem) => {
                 upload.discard().await;
@@ -80,13 +80,13 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
         mime: mime.to_owned(),
     };
     let file = NewFile { who: Principal::of(Actor::System), ..file };
-    complete(shared, &file, stored, upload, admission.rules.keep).await
+    complete(state, &file, stored, upload, admission.rules.keep).await
 }
 
 /// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this
 /// copy of the file, a later sweep keeps or deletes the copy.
 async fn complete(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: &NewFile,
     stored: AttachmentStored,
     upload: Upload,
@@ -94,7 +94,7 @@ async fn complete(
 ) -> Result<(), Problem> {
     let act = Act::AttachmentStored(Box::new(stored));
     let request = ActRequest { by: Actor::System, id: file.id.clone(), after: None, act };
-    let seq = match submit_notice(shared, file, request).await {
+    let seq = match submit_notice(state, file, request).await {
         Ok(receipt) => receipt.seq,
         Err(RequestError::Rejected(Rejection::Stopped)) => return Ok(()),
         Err(RequestError::Rejected(Rejection::Erased)) => {
@@ -103,7 +103,7 @@ async fn complete(
         }
         Err(error) => return Err(error.into()),
     };
-    let page = shared.sessions().page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
+    let page = state.sessions().page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
     let Some(event) = page.ok().and_then(|page| page.events.into_iter().next()) else { return Ok(()) };
     if uploaded(&event).is_some_and(|id| id.key == upload.copy.key) {
         metrics::files().taken.inc();

@@ -31,7 +31,7 @@ impl MaskingBuffer {
     /// the file's type is unknown.
     pub(super) async fn push(
         &mut self,
-        shared: &ApiState,
+        state: &ApiState,
         chunk: Option<Bytes>,
         is_text: Option<bool>,
     ) -> Result<Bytes, Problem> {
@@ -53,7 +53,7 @@ impl MaskingBuffer {
                 masks.overwrite(&mut window);
                 window
             };
-            masked.extend_from_slice(&shared.blocking(work).await?[start - from..end - from]);
+            masked.extend_from_slice(&state.blocking(work).await?[start - from..end - from]);
             self.written = end;
         }
         let obsolete = self.written.saturating_sub(CONTEXT_BYTES);

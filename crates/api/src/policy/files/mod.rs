@@ -74,20 +74,20 @@ struct Admission {
 }
 
 impl Admission {
-    fn new(shared: &ApiState, summary: &Summary) -> Self {
+    fn new(state: &ApiState, summary: &Summary) -> Self {
         let served = summary.head.parking.is_some()
             || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
-        let unused = Self::of_service(shared, &summary.head.service, summary.head.channel.is_some());
+        let unused = Self::of_service(state, &summary.head.service, summary.head.channel.is_some());
         Self { sent: summary.files, served, ..unused }
     }
 
     /// For a conversation that has no files and no agent yet.
-    fn of_service(shared: &ApiState, service: &str, is_on_channel: bool) -> Self {
-        let center = shared.center();
+    fn of_service(state: &ApiState, service: &str, is_on_channel: bool) -> Self {
+        let center = state.center();
         let service = center.services.get(service);
         let configured = service.and_then(|service| service.files.as_ref());
         let mut rules = FileRules::of(configured, is_on_channel);
-        if let Some(files) = &shared.files {
+        if let Some(files) = &state.files {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }
         let sent = FilesSent::default();
@@ -97,8 +97,8 @@ impl Admission {
 }
 
 /// The file store of this process.
-pub(crate) fn store(shared: &ApiState) -> Result<&Files, Problem> {
-    shared.files.as_ref().ok_or_else(|| Code::NoFileStore.into())
+pub(crate) fn store(state: &ApiState) -> Result<&Files, Problem> {
+    state.files.as_ref().ok_or_else(|| Code::NoFileStore.into())
 }
 
 /// The conversation's file limits and its usage so far.
@@ -106,18 +106,18 @@ pub(crate) fn store(shared: &ApiState) -> Result<&Files, Problem> {
 /// # Errors
 /// The session does not exist, or the caller may not read it.
 pub async fn limits(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     who: Principal,
     session: SessionId,
 ) -> Result<FileLimits, Problem> {
-    if let Some(limits) = relay::limits(shared, &who, session).await {
+    if let Some(limits) = relay::limits(state, &who, session).await {
         return Ok(limits);
     }
-    let summary = shared.sessions().summary(who, session).await?;
-    let Admission { rules, sent, .. } = Admission::new(shared, &summary);
+    let summary = state.sessions().summary(who, session).await?;
+    let Admission { rules, sent, .. } = Admission::new(state, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {
-        allowed: is_open && shared.files.is_some() && rules.count > 0,
+        allowed: is_open && state.files.is_some() && rules.count > 0,
         count: rules.count,
         largest: rules.largest,
         together: rules.together,

@@ -40,7 +40,7 @@ pub enum NotRelayed {
 
 /// Middleware for the public routes. Relays file requests, and passes other requests to their handlers.
 pub async fn intercept(
-    State(shared): State<Arc<ApiState>>,
+    State(state): State<Arc<ApiState>>,
     route: MatchedPath,
     request: Request,
     next: Next,
@@ -49,7 +49,7 @@ pub async fn intercept(
     // has a file store.
     let is_upload = route.as_str().ends_with("/files") && request.method() == Method::POST;
     if is_upload || route.as_str().contains("/files/") {
-        return forward(&shared, request).await.into_response();
+        return forward(&state, request).await.into_response();
     }
     next.run(request).await
 }
@@ -58,9 +58,9 @@ pub async fn intercept(
 ///
 /// # Errors
 /// No node responds. The client can retry with the same id.
-pub async fn forward(shared: &Arc<ApiState>, request: Request) -> Result<Response, Problem> {
-    let relay = shared.file_relay.get().ok_or(Code::NoFileStore)?;
-    let mut request = request.map(|body| drained_on_abort(shared, body));
+pub async fn forward(state: &Arc<ApiState>, request: Request) -> Result<Response, Problem> {
+    let relay = state.file_relay.get().ok_or(Code::NoFileStore)?;
+    let mut request = request.map(|body| drained_on_abort(state, body));
     for_next_hop(request.headers_mut());
     let mut response = relay.send(request).await.map_err(|why| match why {
         NotRelayed::NoNode => Code::NoFileStore,
@@ -80,11 +80,11 @@ fn for_next_hop(headers: &mut HeaderMap) {
 
 /// Wraps a request body for relaying. If the node stops reading the body, a task reads and discards the rest.
 /// The client then receives the node's error instead of a connection reset.
-fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
+fn drained_on_abort(state: &Arc<ApiState>, body: Body) -> Body {
     let (parts, mut next) = mpsc::channel(1);
-    let own = shared.clone();
+    let own = state.clone();
     let mut body = body.into_data_stream();
-    shared.runtime.spawn(Box::pin(async move {
+    state.runtime.spawn(Box::pin(async move {
         let pass_on = async {
             while let Some(part) = body.next().await {
                 parts.send(part).await.ok()?;
@@ -103,10 +103,10 @@ fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
 }
 
 /// Asks a node for a customer's file limits. Returns `None` if this process is a node or no node responds.
-pub(super) async fn limits(shared: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
-    let (relay, Actor::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
+pub(super) async fn limits(state: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
+    let (relay, Actor::Party(party)) = (state.file_relay.get()?, &who.by) else { return None };
     let token =
-        shared.signer.sign(&Claim::Customer { session, party: *party }, shared.runtime.now().plus(FILE_LINK));
+        state.signer.sign(&Claim::Customer { session, party: *party }, state.runtime.now().plus(FILE_LINK));
     let request = Request::get(format!("/v1/sessions/{session}/files"))
         .header(header::AUTHORIZATION, format!("Bearer {token}"));
     let answer = relay.send(request.body(Body::empty()).ok()?).await.ok()?;

@@ -15,21 +15,21 @@ use crate::auth::token::Claim;
 use crate::policy::ApiState;
 
 /// `Some` if a new link is on its way, or was sent this week. `None` also if the channel permits no message.
-pub(super) async fn send_new_link(shared: &ApiState, token: &str) -> Option<()> {
-    let (Claim::File(file), _) = shared.signer.open(token, Time(0)).ok()? else { return None };
-    let router = shared.channels.get().filter(|_| file.grant.is_none())?.router();
+pub(super) async fn send_new_link(state: &ApiState, token: &str) -> Option<()> {
+    let (Claim::File(file), _) = state.signer.open(token, Time(0)).ok()? else { return None };
+    let router = state.channels.get().filter(|_| file.grant.is_none())?.router();
     let who = Principal::of(Actor::System);
     let summary = router.summary(who.clone(), file.session).await.ok()?;
     let (channel, address) = (summary.head.channel.as_deref()?, &summary.staffing.channel.as_ref()?.address);
     let flags = router.address_flags(channel, address).await.ok()?;
     let copy = FileCopy { session: file.session, key: file.key };
-    if flags.opted_out || flags.block.is_some() || !shared.files.as_ref()?.is_available(copy).await.ok()? {
+    if flags.opted_out || flags.block.is_some() || !state.files.as_ref()?.is_available(copy).await.ok()? {
         return None;
     }
-    let now = shared.runtime.now();
+    let now = state.runtime.now();
     let id = MessageId(format!("link {:032x} {}", file.key, now.0 / CHANNEL_FILE_LINK));
-    let link = shared.signer.sign(&Claim::File(file), now.plus(CHANNEL_FILE_LINK));
-    let text = format!("{}/v1/files/{link}", shared.center().public_url()?);
+    let link = state.signer.sign(&Claim::File(file), now.plus(CHANNEL_FILE_LINK));
+    let text = format!("{}/v1/files/{link}", state.center().public_url()?);
     let (session, by, act, created) =
         match router.prepare_thread(channel, address, summary.head.topic()).await.ok()? {
             ThreadState::Open(session) => (session, Actor::System, Act::say(text, Audience::All), None),

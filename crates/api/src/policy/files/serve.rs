@@ -62,9 +62,9 @@ pub(crate) struct Shared {
 }
 
 /// The file that an event shares, if the caller may see the event.
-async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
+async fn find(state: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
-    let page = match shared.sessions().page(who.clone(), session, Seq(before), 1).await {
+    let page = match state.sessions().page(who.clone(), session, Seq(before), 1).await {
         // There is no such event yet.
         Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoFile.into()),
         page => page?,
@@ -89,14 +89,14 @@ impl Shared {
 /// Whether the conversation has an event that records the file's deletion. The content may still exist if the
 /// file store was unavailable during the deletion.
 async fn is_deleted(
-    shared: &ApiState,
+    state: &ApiState,
     who: &Principal,
     session: SessionId,
     seq: Seq,
 ) -> Result<bool, RequestError> {
     let mut from = seq;
     loop {
-        let page = shared.sessions().page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
+        let page = state.sessions().page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
         let found = page
             .events
             .iter()
@@ -112,20 +112,20 @@ async fn is_deleted(
 /// works only while `grant` is valid. `through` can name another conversation that gives the staff member
 /// access to `session`. The link then works only while the staff member handles that other conversation.
 pub async fn link(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     who: Principal,
     session: SessionId,
     seq: Seq,
     grant: Option<Box<Grant>>,
     through: Option<SessionId>,
 ) -> Result<Link, Problem> {
-    let files = store(shared)?;
-    let Shared { id, name, bytes, mime, .. } = find(shared, &who, session, seq).await?;
+    let files = store(state)?;
+    let Shared { id, name, bytes, mime, .. } = find(state, &who, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
-    if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? {
+    if is_deleted(state, &who, session, seq).await? || !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
-    let expires = shared.runtime.now().plus(limits::FILE_LINK);
+    let expires = state.runtime.now().plus(limits::FILE_LINK);
     let claim = Claim::File(SharedFile {
         session,
         key: id.key,
@@ -136,7 +136,7 @@ pub async fn link(
         through,
     });
     Ok(Link {
-        url: format!("/v1/files/{}", shared.signer.sign(&claim, expires)),
+        url: format!("/v1/files/{}", state.signer.sign(&claim, expires)),
         expires_at: Moment(expires),
         shown: is_shown(&mime),
         playable: is_playable(&mime),
@@ -170,21 +170,21 @@ pub(super) fn short(name: &str) -> String {
 /// # Errors
 /// The link is invalid or has expired, or the file is deleted.
 pub async fn download(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     token: &str,
     headers: &HeaderMap,
     params: &Params,
 ) -> Result<Response, Problem> {
-    let files = store(shared)?;
-    let Some(file) = open_link(shared, token) else {
+    let files = store(state)?;
+    let Some(file) = open_link(state, token) else {
         let detail = "This link has expired. We have sent you a new one.";
-        let renewed = Box::pin(send_new_link(shared, token)).await;
+        let renewed = Box::pin(send_new_link(state, token)).await;
         return Err(renewed.map_or_else(
             || Code::LinkExpired.into(),
             |()| Problem { detail: detail.into(), ..Code::LinkExpired.into() },
         ));
     };
-    check_through(shared, &file).await?;
+    check_through(state, &file).await?;
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
     let range = range.and_then(|range| wanted(range, file.bytes));
     let (from, to) = match range {
@@ -214,7 +214,7 @@ pub async fn download(
     response.headers_mut().insert(header::CONTENT_LENGTH, HeaderValue::from(to - from));
     describe(response.headers_mut(), &file, in_place);
     Ok(match file.grant {
-        Some(grant) => guard_response(shared, *grant, response),
+        Some(grant) => guard_response(state, *grant, response),
         None => response,
     })
 }
@@ -240,19 +240,19 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
 
 /// Returns the file that a link refers to. Returns `None` if the link is invalid, has expired, or belongs to
 /// a staff member who has lost access.
-fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
-    let (Claim::File(file), _) = shared.signer.open(token, shared.runtime.patient()).ok()? else {
+fn open_link(state: &ApiState, token: &str) -> Option<SharedFile> {
+    let (Claim::File(file), _) = state.signer.open(token, state.runtime.patient()).ok()? else {
         return None;
     };
-    file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
+    file.grant.as_ref().is_none_or(|grant| grant.check(state).is_ok()).then_some(file)
 }
 
 /// Rejects a link if the agent no longer handles `file.through`, the conversation that gave the agent access
 /// to the file.
-async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
+async fn check_through(state: &ApiState, file: &SharedFile) -> Result<(), Problem> {
     let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
-    let who = grant.holder.who(shared).ok_or(Code::LinkExpired)?;
-    if still_holds(shared, &who, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
+    let who = grant.holder.who(state).ok_or(Code::LinkExpired)?;
+    if still_holds(state, &who, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
 }
 
 fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
@@ -306,45 +306,45 @@ fn disposition(name: &str, in_place: bool) -> String {
 /// # Errors
 /// The caller lacks permission, or the outcome is unknown. The client can retry after an unknown outcome.
 pub async fn remove(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     who: Principal,
     session: SessionId,
     (seq, id): (Seq, MessageId),
 ) -> Result<(), Problem> {
-    let files = store(shared)?;
-    let file = find(shared, &who, session, seq).await?;
+    let files = store(state)?;
+    let file = find(state, &who, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
     // First record the file in the file store's ledger. If this process stops midway, a background sweep
     // finds the entry and checks whether to delete the file.
     let noted = files.note(copy).await?;
     let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
-    match shared.sessions().ask(who.clone(), session, ask).await {
+    match state.sessions().ask(who.clone(), session, ask).await {
         Ok(_) => {}
         // A stopped conversation accepts no events, but a supervisor may still delete its files.
         Err(RequestError::Rejected(Rejection::Stopped))
             if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
         // An earlier request deleted the file, or recorded the deletion and then failed.
         Err(RequestError::Rejected(Rejection::NoFile))
-            if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}
+            if is_deleted(state, &who, session, seq).await? || !files.is_available(copy).await? => {}
         Err(error) => return Err(error.into()),
     }
-    if let Some(log) = shared.decisions.get() {
+    if let Some(log) = state.decisions.get() {
         log.record(&Decision::FileRemoved { session, seq, key: copy.key }).await;
     }
-    files.retire(&noted, shared.runtime.now()).await?;
-    Box::pin(remove_copies(shared, session, &file)).await
+    files.retire(&noted, state.runtime.now()).await?;
+    Box::pin(remove_copies(state, session, &file)).await
 }
 
 /// Repeats a file deletion in a forward, or from the decision log after a restore. The restored conversation
 /// may lack the file, or have a different file at `seq`.
 pub async fn repeat_removal(
-    shared: &ApiState,
+    state: &ApiState,
     who: Principal,
     copy: FileCopy,
     seq: Seq,
 ) -> Result<(), Problem> {
-    let Some(files) = &shared.files else { return Ok(()) };
-    let is_shared = match find(shared, &who, copy.session, seq).await {
+    let Some(files) = &state.files else { return Ok(()) };
+    let is_shared = match find(state, &who, copy.session, seq).await {
         Ok(file) => file.id.key == copy.key,
         Err(problem) if problem.code == Code::NoFile => false,
         Err(problem) => return Err(problem),
@@ -352,13 +352,13 @@ pub async fn repeat_removal(
     let noted = files.note(copy).await?;
     if is_shared {
         let act = Act::RemoveFile { file: seq };
-        let request = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
-        match shared.sessions().ask(who, copy.session, request).await {
+        let request = ActRequest { by: who.by.clone(), id: state.draw_id(), after: None, act };
+        match state.sessions().ask(who, copy.session, request).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::NoFile)) => {}
             Err(error) => return Err(error.into()),
         }
     }
-    Ok(files.retire(&noted, shared.runtime.now()).await?)
+    Ok(files.retire(&noted, state.runtime.now()).await?)
 }
 
 #[cfg(test)]

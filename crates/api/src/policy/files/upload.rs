@@ -72,18 +72,18 @@ impl Received {
 /// The file fails a check, or the outcome is unknown. Checks run as early as possible, so a file can be
 /// rejected before it is fully received. If the outcome is unknown, the client can retry with the same id.
 pub async fn upload(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: NewFile,
     at_least: u64,
     body: Body,
 ) -> Result<Receipt, Problem> {
-    run(shared, file, at_least, false, body).await
+    run(state, file, at_least, false, body).await
 }
 
 /// Like [`upload`], but also reads the query parameter `unless_answered`. The value `true` makes the upload
 /// fail when a colleague has replied after the event `file.after`.
 pub(crate) async fn upload_as_asked(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: NewFile,
     params: &Params,
     body: Body,
@@ -93,29 +93,29 @@ pub(crate) async fn upload_as_asked(
     if is_guarded && file.audience != Audience::All {
         return Err(Problem::field(Code::Malformed, GUARD, "`unless_answered` requires the audience `all`."));
     }
-    run(shared, file, 0, is_guarded, body).await
+    run(state, file, 0, is_guarded, body).await
 }
 
 async fn run(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     mut file: NewFile,
     at_least: u64,
     is_guarded: bool,
     body: Body,
 ) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
-    let (admission, room) = match admit(shared, &mut file, at_least).await {
+    let (admission, room) = match admit(state, &mut file, at_least).await {
         Ok((admission, room)) => (Admission { is_guarded, ..admission }, room),
         Err(problem) => {
             count(&problem);
             // A client that is still sending receives the response only if the server keeps reading.
-            shared.runtime.spawn(Box::pin(drain_body(shared.clone(), body)));
+            state.runtime.spawn(Box::pin(drain_body(state.clone(), body)));
             return Err(problem);
         }
     };
     let (done, result) = oneshot::channel();
-    let own = shared.clone();
-    shared.runtime.spawn(Box::pin(async move {
+    let own = state.clone();
+    state.runtime.spawn(Box::pin(async move {
         let taking = take(&own, &file, &admission, &mut body);
         let taken = announced(&own, (&file.who, file.session, &file.id), taking).await;
         match &taken {
@@ -134,19 +134,19 @@ async fn run(
 
 /// Receives the files of a staff message, while the owner keeps others from closing the conversation.
 pub(crate) async fn announced<T>(
-    shared: &ApiState,
+    state: &ApiState,
     (who, session, message): (&Principal, SessionId, &MessageId),
     upload: impl Future<Output = T>,
 ) -> T {
     let mut upload = Box::pin(upload);
-    if matches!(who.by, Actor::Party(_)) || shared.center().level < 7 {
+    if matches!(who.by, Actor::Party(_)) || state.center().level < 7 {
         return upload.await;
     }
     let report = async |is_running| {
         let act = Act::Upload { message: message.clone(), is_running };
         let request = ActRequest { by: who.by.clone(), id: MessageId("upload".into()), after: None, act };
         // The message itself gets the same error.
-        drop(shared.sessions().ask(who.clone(), session, request).await);
+        drop(state.sessions().ask(who.clone(), session, request).await);
     };
     loop {
         report(true).await;
@@ -155,7 +155,7 @@ pub(crate) async fn announced<T>(
                 report(false).await;
                 return result;
             }
-            () = shared.runtime.sleep(Duration::from_millis(UPLOAD_REPORT_EVERY)) => {}
+            () = state.runtime.sleep(Duration::from_millis(UPLOAD_REPORT_EVERY)) => {}
         }
     }
 }
@@ -165,30 +165,30 @@ pub(super) fn count(problem: &Problem) {
 }
 
 /// Reads and discards the rest of a rejected body, for a limited time.
-pub(super) async fn drain_body(shared: Arc<ApiState>, mut body: BodyDataStream) {
+pub(super) async fn drain_body(state: Arc<ApiState>, mut body: BodyDataStream) {
     tokio::select! {
         () = async { while let Some(Ok(_)) = body.next().await {} } => {}
-        () = shared.runtime.sleep(Duration::from_millis(limits::REJECTED_UPLOAD_DRAIN)) => {}
+        () = state.runtime.sleep(Duration::from_millis(limits::REJECTED_UPLOAD_DRAIN)) => {}
     }
 }
 
 /// Runs the checks that need no content, and reserves an upload slot.
 async fn admit(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: &mut NewFile,
     at_least: u64,
 ) -> Result<(Admission, Slot), Problem> {
-    let files = store(shared)?;
+    let files = store(state)?;
     file.name = plain_name(&file.name)?;
-    let summary = shared.sessions().summary(file.who.clone(), file.session).await?;
-    let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(shared, file, summary.seq).await?;
+    let summary = state.sessions().summary(file.who.clone(), file.session).await?;
+    let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(state, file, summary.seq).await?;
     match summary.head.state {
         _ if repeats => {}
         RecordState::New | RecordState::Open => {}
         RecordState::Offline => return Err(Code::SessionClosed.into()),
         RecordState::Closed => return Err(Code::SessionStopped.into()),
     }
-    let admission = Admission { repeats, ..Admission::new(shared, &summary) };
+    let admission = Admission { repeats, ..Admission::new(state, &summary) };
     admission.admit(file, file.length.unwrap_or(at_least))?;
     let slot = files.slots.acquire(file.session, !matches!(file.who.by, Actor::Party(_)));
     Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
@@ -214,9 +214,9 @@ pub(super) fn plain_name(name: &str) -> Result<String, Problem> {
 
 /// Whether this upload is a retry, which means that the sender recently shared a file under the same message
 /// id. A retry after a lost response must succeed even if the first attempt used up the quota.
-async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
+async fn is_repeat(state: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
     let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
-    let page = shared.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
+    let page = state.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
     let mut files = page.events.iter().filter(|event| uploaded(event).is_some());
     Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.who.by))
 }
@@ -233,27 +233,27 @@ impl Admission {
 
 /// Stores the content, then shares the file in the conversation.
 async fn take(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: &NewFile,
     admission: &Admission,
     body: &mut BodyDataStream,
 ) -> Result<Receipt, Problem> {
-    let files = store(shared)?;
+    let files = store(state)?;
     let mut upload = files.begin(file.session).await?;
-    let received = match receive(shared, (files, &mut upload), (file, admission), body).await {
+    let received = match receive(state, (files, &mut upload), (file, admission), body).await {
         Ok(received) => received,
         Err(problem) => {
             upload.discard().await;
             return Err(problem);
         }
     };
-    share_upload(shared, file, admission, upload, received).await
+    share_upload(state, file, admission, upload, received).await
 }
 
 /// Submits the notice (the event that shares the file). Keeps the uploaded copy if the stored notice refers
 /// to that copy. Discards the copy if the notice was rejected or refers to an earlier upload.
 async fn share_upload(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: &NewFile,
     admission: &Admission,
     upload: Upload,
@@ -269,14 +269,14 @@ async fn share_upload(
         Act::Notice { notice, audience: file.audience }
     };
     let ask = ActRequest { by, id: file.id.clone(), after, act };
-    let submitted = submit_notice(shared, file, ask).await;
+    let submitted = submit_notice(state, file, ask).await;
     match &submitted {
         // A background task marks the copy as kept, so that the response need not wait.
-        Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
+        Ok(receipt) if !receipt.repeated => state.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
         // An event with this message id already exists. Usually an earlier upload created the event, and this
         // copy is not needed. After a failover, however, the event may come from this request's own first
         // attempt. Keep this copy if the event names it.
-        Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
+        Ok(receipt) => match is_named(state, file, receipt.seq, id).await {
             Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,
             None => {}
@@ -292,7 +292,7 @@ async fn share_upload(
 
 /// Streams the body to the file store while checking its size, type and content, and masking it if it is text.
 pub(super) async fn receive(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     (files, upload): (&Files, &mut Upload),
     (file, admission): (&NewFile, &Admission),
     body: &mut BodyDataStream,
@@ -307,7 +307,7 @@ pub(super) async fn receive(
     let mut buffer = MaskingBuffer::new(if is_from_customer { masks } else { masks.only_cards() });
     let mut is_complete = false;
     while !is_complete {
-        let part = next(shared, body).await?;
+        let part = next(state, body).await?;
         is_complete = part.is_none();
         if let Some(part) = &part {
             bytes += part.len() as u64;
@@ -318,7 +318,7 @@ pub(super) async fn receive(
         if is_complete || bytes >= limits::FILE_HEAD as u64 {
             head.is_text.get_or_insert_with(|| head.detector.is_text(&file.name));
         }
-        let masked = buffer.push(shared, part, head.is_text).await?;
+        let masked = buffer.push(state, part, head.is_text).await?;
         if !masked.is_empty() {
             hash.update(&masked);
             upload.write(masked).await?;
@@ -331,14 +331,14 @@ pub(super) async fn receive(
         return Err(Code::UploadIncomplete.into());
     }
     let mime = head.mime((file, admission))?;
-    let scanned = scan.passed(shared).await?;
+    let scanned = scan.passed(state).await?;
     upload.finish().await?;
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
     let received = Received { bytes, mime, sha256, scanned, start: head.start };
     // Staff uploads skip the content check, so that staff can forward files that they received elsewhere.
     if is_from_customer {
-        contents::check(shared, upload.copy, &file.name, &received, &admission.rules).await?;
+        contents::check(state, upload.copy, &file.name, &received, &admission.rules).await?;
     }
     Ok(received)
 }
@@ -373,10 +373,10 @@ impl Head {
 }
 
 /// The next chunk of the body. A stalled upload fails, so that it releases its slot.
-async fn next(shared: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
+async fn next(state: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
     tokio::select! {
         part = body.next() => part.transpose().map_err(|_| Code::UploadIncomplete.into()),
-        () = shared.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => Err(Code::UploadIncomplete.into()),
+        () = state.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => Err(Code::UploadIncomplete.into()),
     }
 }
 
@@ -423,11 +423,11 @@ impl Scanned {
     }
 
     /// Whether the whole file was scanned. Fails if the file is infected or a required scan did not complete.
-    pub(super) async fn passed(mut self, shared: &ApiState) -> Result<bool, Problem> {
+    pub(super) async fn passed(mut self, state: &ApiState) -> Result<bool, Problem> {
         let Some(scan) = self.scan.take() else { return Ok(false) };
-        let began = shared.runtime.monotonic();
+        let began = state.runtime.monotonic();
         let verdict = scan.verdict().await;
-        let took = shared.runtime.monotonic().saturating_sub(began);
+        let took = state.runtime.monotonic().saturating_sub(began);
         metrics::files().scan_seconds.observe(took as f64 / 1e9);
         match verdict {
             Ok(Verdict::Clean) => Ok(true),
@@ -449,13 +449,13 @@ impl Scanned {
 /// Submits the notice to the conversation. The server retries temporary errors a few times, because a retry
 /// by the client would repeat the whole upload.
 pub(super) async fn submit_notice(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     file: &NewFile,
     ask: ActRequest,
 ) -> Result<Receipt, RequestError> {
     let mut tries = 0;
     loop {
-        let submitted = shared.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
+        let submitted = state.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
         let pause = match &submitted {
             Err(
                 RequestError::Rejected(Rejection::TooFast { retry_ms }) | RequestError::Busy { retry_ms },
@@ -467,14 +467,14 @@ pub(super) async fn submit_notice(
         if tries >= limits::NOTICE_TRIES {
             return submitted;
         }
-        shared.runtime.sleep(Duration::from_millis(pause)).await;
+        state.runtime.sleep(Duration::from_millis(pause)).await;
     }
 }
 
 /// Whether the event at `seq` refers to this copy; `None` if the event cannot be read.
-async fn is_named(shared: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
+async fn is_named(state: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
     let before = Seq(seq.0.saturating_sub(1));
-    let page = shared.sessions().page(file.who.clone(), file.session, before, 1).await.ok()?;
+    let page = state.sessions().page(file.who.clone(), file.session, before, 1).await.ok()?;
     let event = page.events.first().filter(|event| event.seq == seq)?;
     Some(uploaded(event).is_some_and(|known| known.key == id.key))
 }

@@ -75,9 +75,9 @@ impl Caller {
         let scope = self.scope(params, filters).await;
         let event = |action| self.event(action).detail(self.who.units.join(","));
         match usage {
-            ListUse::List => self.shared.audit_entry(Class::Access, &event("record_list"), outcome(&scope)),
-            ListUse::Search => self.shared.audit_access(&event("record_search"), scope.is_ok()),
-            ListUse::Changes => self.shared.audit_hourly(&self.event("record_changes_read"), outcome(&scope)),
+            ListUse::List => self.state.audit_entry(Class::Access, &event("record_list"), outcome(&scope)),
+            ListUse::Search => self.state.audit_access(&event("record_search"), scope.is_ok()),
+            ListUse::Changes => self.state.audit_hourly(&self.event("record_changes_read"), outcome(&scope)),
         }
         scope
     }
@@ -85,7 +85,7 @@ impl Caller {
     async fn scope(&self, params: &Params, filters: &RecordQuery) -> Result<Records, Problem> {
         let rights = self.rights();
         let caller = self.clone();
-        let related = access_through(&self.shared, &*self.router, self, through_session(params)?).await?;
+        let related = access_through(&self.state, &*self.router, self, through_session(params)?).await?;
         let contact = listed_contact(&*self.router, params, related.as_ref()).await?;
         let agent = rights.limited_to(Permission::ListRecords)?.cloned();
         if agent

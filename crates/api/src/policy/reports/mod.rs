@@ -124,13 +124,13 @@ impl Reports {
     pub async fn comment(&self, contributor: &Contributor) -> Result<Option<String>, Problem> {
         let Contributor::Visible(head, _) = contributor else { return Ok(None) };
         let caller = &self.caller;
-        let comment = match own_summary(&caller.shared, caller, head.id).await {
+        let comment = match own_summary(&caller.state, caller, head.id).await {
             Ok((mut summary, _)) => summary.data.remove(COMMENT_KEY),
             Err(problem) if matches!(problem.code, Code::SessionErased | Code::NoSession) => None,
             Err(problem) => return Err(problem),
         };
         if comment.is_some() {
-            caller.shared.audit_hourly(&caller.event("record_read").object(head.id), Outcome::Done);
+            caller.state.audit_hourly(&caller.event("record_read").object(head.id), Outcome::Done);
         }
         Ok(comment)
     }

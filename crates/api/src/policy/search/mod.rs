@@ -47,20 +47,20 @@ pub(crate) struct Coverage {
 
 /// Runs a search within the node's concurrency limit. `check` turns a hit into an entry, or drops it.
 pub(crate) async fn run<T, F>(
-    shared: &ApiState,
+    state: &ApiState,
     search: ScopedSearch,
     check: impl Fn(Id) -> F,
 ) -> Result<Results<T>, Problem>
 where
     F: Future<Output = Result<Option<T>, Problem>>,
 {
-    let _turn = shared.indexes.admit(&*shared.runtime).await?;
+    let _turn = state.indexes.admit(&*state.runtime).await?;
     let mut search = search.into_inner();
     let mut results = Results { entries: Vec::new(), cursor: None, coverage: Coverage::default() };
     let limit = search.request.limit;
     let mut dropped = 0;
     for _ in 0..ROUNDS_MAX {
-        let found = shared.indexes.find(&search).await?;
+        let found = state.indexes.find(&search).await?;
         for hits in found.page.hits.chunks(CONCURRENT_CHECKS) {
             let mut checks = Vec::with_capacity(hits.len());
             for hit in hits {

@@ -19,19 +19,19 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(post, path = "/v1/admin/agents/{agent}/sign-out", tag = "admin",
     responses((status = 204), (status = 404, description = "not_found")))]
 async fn sign_out_everywhere(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let (agent, _) = find_agent(&center, &name)?;
     let sign_out = async {
         let roster = Roster::new(&router);
         // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
-        revoke(&shared, &roster, agent, None).await?;
-        roster.sign_out_others(&shared, agent, None).await?;
+        revoke(&state, &roster, agent, None).await?;
+        roster.sign_out_others(&state, agent, None).await?;
         Ok(StatusCode::NO_CONTENT)
     };
-    shared.audit_change(caller.event("agent_sign_out").object(format!("agent:{}", agent.0)), sign_out).await
+    state.audit_change(caller.event("agent_sign_out").object(format!("agent:{}", agent.0)), sign_out).await
 }

@@ -31,12 +31,12 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/admin/contacts", tag = "admin", params(("q" = String, Query)),
     responses((status = 200, body = ContactList)))]
 async fn search_all_contacts(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
 ) -> Result<Json<ContactList>, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let reader = router.contacts();
     let named = match params.text("q").and_then(ContactId::parse) {
         Some(id) => reader.contact(id).await.map_err(unavailable)?,
@@ -51,7 +51,7 @@ async fn search_all_contacts(
         let identifiers = params.given(name).map(|term| typed_identifiers(&center, None, term));
         add_claiming(&*router.0, &identifiers.unwrap_or_default(), &mut found).await.map_err(unavailable)?;
     }
-    shared.audit_access(&caller.event("contact_search").detail(format!("{} found", found.len())), true);
+    state.audit_access(&caller.event("contact_search").detail(format!("{} found", found.len())), true);
     Ok(Json(ContactList {
         contacts: found.iter().map(|contact| ContactSummary::new(contact, false)).collect(),
     }))

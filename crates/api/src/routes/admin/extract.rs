@@ -23,9 +23,9 @@ pub struct IdempotencyKey(pub String);
 impl FromRequestParts<Arc<ApiState>> for IdempotencyKey {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let Key(given) = Key::from_request_parts(parts, shared).await?;
-        Ok(Self(given.unwrap_or_else(|| shared.draw_id().0)))
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let Key(given) = Key::from_request_parts(parts, state).await?;
+        Ok(Self(given.unwrap_or_else(|| state.draw_id().0)))
     }
 }
 

@@ -27,7 +27,7 @@ const WITH_DRY_RUN: &[&str] = &[
 /// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
 /// [`crate::policy::access::guard::enforce`], which authenticates the caller.
 pub async fn require_admin(
-    State(shared): SharedState,
+    State(state): SharedState,
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
@@ -39,10 +39,10 @@ pub async fn require_admin(
     let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
     let route = format!("{} {pattern}", parts.method);
     match parts.extensions.get::<Result<Staff, Code>>() {
-        Some(Ok(caller)) => permits(&shared, caller, Permission::Administer)
-            .inspect_err(|_| shared.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?,
+        Some(Ok(caller)) => permits(&state, caller, Permission::Administer)
+            .inspect_err(|_| state.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?,
         Some(Err(code)) => {
-            shared.audit_repeated(&Origin::of(&parts, &shared).anonymous(REJECTED_REQUEST).detail(route));
+            state.audit_repeated(&Origin::of(&parts, &state).anonymous(REJECTED_REQUEST).detail(route));
             return Err((*code).into());
         }
         None => return Err(Code::Internal.into()),

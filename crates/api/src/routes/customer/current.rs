@@ -37,27 +37,27 @@ pub(crate) fn routes() -> Routes {
     responses((status = 201, body = Entered), (status = 204, description = "There is no session to continue"),
         (status = 429, description = "too_many_sessions")))]
 async fn current(
-    shared: SharedState,
+    state: SharedState,
     Address(address): Address,
     Body(body): Body<FindCurrent>,
 ) -> Result<Response, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
-    let subject = identity::verify(service, &body.identity, shared.runtime.now())?;
+    let subject = identity::verify(service, &body.identity, state.runtime.now())?;
     if !center.resumes_by_identity(service) {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    shared.creations.count(address)?;
+    state.creations.count(address)?;
     // An edge is not trusted to name a customer, so a node verifies the identity again.
-    if shared.file_relay.get().is_some() {
+    if state.file_relay.get().is_some() {
         let json = serde_json::to_vec(&body).map_err(|_| Code::Internal)?;
         let request = Request::post("/v1/sessions/current").header(header::CONTENT_TYPE, "application/json");
         let request = request.body(axum::body::Body::from(json)).map_err(|_| Code::Internal)?;
-        return relay::forward(&shared, request).await.map_err(|_| Code::Unknown.into());
+        return relay::forward(&state, request).await.map_err(|_| Code::Unknown.into());
     }
-    let Some((session, seq)) = shared.current_session(name.as_str(), service, &subject).await? else {
+    let Some((session, seq)) = state.current_session(name.as_str(), service, &subject).await? else {
         return Ok(StatusCode::NO_CONTENT.into_response());
     };
-    let receipt = Receipt { seq, at: shared.runtime.now(), repeated: true, party: None, masked: 0 };
-    Ok(entered(&shared, session, &receipt, stays_open(&center, service)))
+    let receipt = Receipt { seq, at: state.runtime.now(), repeated: true, party: None, masked: 0 };
+    Ok(entered(&state, session, &receipt, stays_open(&center, service)))
 }

@@ -26,14 +26,14 @@ pub(super) fn routes() -> Routes {
         ("Last-Event-ID" = Option<u64>, Header)),
     responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
 async fn events(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let who = caller.follower(&params)?;
     let reader = Reader { who, session: caller.session, until: Some(caller.expires), staff: false };
-    stream::events_for(shared.0, reader, caller.recipient, &headers, &params).await
+    stream::events_for(state.0, reader, caller.recipient, &headers, &params).await
 }
 
 /// Get the transcript visible to the customer
@@ -43,13 +43,13 @@ async fn events(
     params(("format" = Option<String>, Query)),
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let reader =
         Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
-    shared.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
-    transcript::answer(shared.0, reader, transcript::format(&headers, &params)?).await
+    state.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
+    transcript::answer(state.0, reader, transcript::format(&headers, &params)?).await
 }

@@ -30,8 +30,8 @@ pub(crate) fn download_route() -> Routes {
 /// Get file limits and usage
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files",
     responses((status = 200, body = FileLimits)))]
-async fn limits(shared: SharedState, caller: Customer) -> Result<Json<FileLimits>, Problem> {
-    files::limits(&shared, caller.who(), caller.session).await.map(Json)
+async fn limits(state: SharedState, caller: Customer) -> Result<Json<FileLimits>, Problem> {
+    files::limits(&state, caller.who(), caller.session).await.map(Json)
 }
 
 /// Send a file
@@ -47,14 +47,14 @@ async fn limits(shared: SharedState, caller: Customer) -> Result<Json<FileLimits
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]
 async fn upload(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     key: Key,
     params: Params,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    receive_upload(&shared, (caller.who(), caller.session), (&key, &params, &headers), body).await
+    receive_upload(&state, (caller.who(), caller.session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -62,8 +62,8 @@ async fn upload(
     params(("seq" = u64, Path, description = "Seq of the event that shared the file")),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
-async fn link(shared: SharedState, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
-    files::link(&shared, caller.who(), caller.session, seq, None, None).await.map(Json)
+async fn link(state: SharedState, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
+    files::link(&state, caller.who(), caller.session, seq, None, None).await.map(Json)
 }
 
 /// Delete one of the caller's files
@@ -71,13 +71,13 @@ async fn link(shared: SharedState, caller: Customer, Event(seq): Event) -> Resul
     params(("seq" = u64, Path)),
     responses((status = 204), (status = 403, description = "not_allowed"), (status = 404, description = "no_file")))]
 async fn remove(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     key: Key,
     Event(seq): Event,
 ) -> Result<StatusCode, Problem> {
-    let id = key.id(&shared, None)?;
-    files::remove(&shared, caller.who(), caller.session, (seq, id)).await?;
+    let id = key.id(&state, None)?;
+    files::remove(&state, caller.who(), caller.session, (seq, id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -91,17 +91,17 @@ async fn remove(
         (status = 206, content((inline(Binary) = "application/octet-stream"), (inline(Binary) = "*/*"))),
         (status = 416), (status = 410, description = "link_over, file_gone")))]
 async fn download(
-    shared: SharedState,
+    state: SharedState,
     Path(link): Path<String>,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    files::download(&shared, &link, &headers, &params).await
+    files::download(&state, &link, &headers, &params).await
 }
 
 /// Stores the request body as a file of the session, for customers and staff.
 pub async fn receive_upload(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     (who, session): (Principal, SessionId),
     (key, params, headers): (&Key, &Params, &HeaderMap),
     body: Body,
@@ -111,7 +111,7 @@ pub async fn receive_upload(
         let detail = "The body must be the file itself, not a multipart form.";
         return Err(Problem { detail: detail.into(), ..Code::FileType.into() });
     }
-    let id = key.id(shared, params.text("id"))?;
+    let id = key.id(state, params.text("id"))?;
     let new = NewFile {
         who,
         session,
@@ -121,6 +121,6 @@ pub async fn receive_upload(
         audience: acts::audience(params.number("to")?, params.text("audience"))?,
         length: header(header::CONTENT_LENGTH).and_then(|length| length.parse().ok()),
     };
-    let receipt = files::upload_as_asked(shared, new, params, body).await?;
+    let receipt = files::upload_as_asked(state, new, params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

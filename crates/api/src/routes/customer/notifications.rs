@@ -40,25 +40,25 @@ pub(super) fn routes() -> Routes {
     responses((status = 204, description = "Registered"),
         (status = 409, description = "push_not_configured")))]
 async fn register_device(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     Device(device): Device,
     Body(body): Body<PushRegistration>,
 ) -> Result<StatusCode, Problem> {
-    let mut target = push_target(&shared, caller.party, device, body)?;
+    let mut target = push_target(&state, caller.party, device, body)?;
     target.details.extend(caller.recipient.map(|it| (PUSH_RECIPIENT.to_owned(), it.address.to_string())));
-    ask(&shared, caller.session, caller.party, Act::AddDeliveryTarget(Box::new(target))).await?;
+    ask(&state, caller.session, caller.party, Act::AddDeliveryTarget(Box::new(target))).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// The delivery target for a registration, which must be for a configured push service.
 pub(crate) fn push_target(
-    shared: &ApiState,
+    state: &ApiState,
     party: PartyId,
     device: String,
     registration: PushRegistration,
 ) -> Result<DeliveryTarget, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let push = center.public_push(|_| None);
     let name = registration.kind.name();
     if !push.services.iter().any(|service| service == name) {
@@ -91,11 +91,11 @@ impl<S: Send + Sync> FromRequestParts<S> for Device {
 #[utoipa::path(delete, path = "/v1/sessions/{session}/push/{device}", tag = "notifications",
     responses((status = 204, description = "Removed")))]
 async fn remove_device(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     Device(device): Device,
 ) -> Result<StatusCode, Problem> {
-    remove(&shared, caller.session, caller.party, TargetKind::Push, Some(device)).await
+    remove(&state, caller.session, caller.party, TargetKind::Push, Some(device)).await
 }
 
 /// Exchange the token of a resume link for a customer token
@@ -107,11 +107,11 @@ async fn remove_device(
     responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
         (status = 403, description = "wrong_session")))]
 async fn resume(
-    shared: SharedState,
+    state: SharedState,
     Session(addressed): Session,
     Body(body): Body<ResumeLink>,
 ) -> Result<Response, Problem> {
-    let (claim, _) = shared.signer.open(&body.token, shared.runtime.patient())?;
+    let (claim, _) = state.signer.open(&body.token, state.runtime.patient())?;
     let (Claim::Resume { session, party } | Claim::Emailed { session, party, purpose: Purpose::Resume, .. }) =
         claim
     else {
@@ -120,28 +120,28 @@ async fn resume(
     if session != addressed {
         return Err(Code::WrongSession.into());
     }
-    resumed(&shared, session, party, &claim).await
+    resumed(&state, session, party, &claim).await
 }
 
 /// A token that opens only this conversation, because a resume link may reach an unverified address.
 pub(super) async fn resumed(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     party: PartyId,
     presented: &Claim,
 ) -> Result<Response, Problem> {
-    let summary = shared.sessions().summary(customer(party), session).await?;
+    let summary = state.sessions().summary(customer(party), session).await?;
     let claim = if let Claim::Emailed { address, .. } = *presented {
         check_recipient(&summary, address)?;
         Claim::Emailed { session, party, address, purpose: Purpose::Resumed }
     } else {
         Claim::Resumed { session, party }
     };
-    let expires = shared.runtime.now().plus(RESUMED_TOKEN);
+    let expires = state.runtime.now().plus(RESUMED_TOKEN);
     let entered = Entered {
         session: session.to_string(),
         party: party.0,
-        token: shared.signer.sign(&claim, expires),
+        token: state.signer.sign(&claim, expires),
         seq: summary.seq.0,
         expires_at: Moment(expires),
         repeated: true,
@@ -159,20 +159,20 @@ pub(super) async fn resumed(
         (status = 401, description = "token_missing, token_bad, token_expired"),
         (status = 403, description = "wrong_session")))]
 async fn unsubscribe(
-    shared: SharedState,
+    state: SharedState,
     Session(session): Session,
     params: Params,
 ) -> Result<StatusCode, Problem> {
-    let (party, _, address) = subscriber(&shared, session, &params)?;
+    let (party, _, address) = subscriber(&state, session, &params)?;
     if let Some(address) = address {
         let recipient = Recipient { session, party, address };
-        match recipient.check(&shared).await {
+        match recipient.check(&state).await {
             // This address gets no more emails, and the corrected one has not unsubscribed.
             Err(problem) if problem.code == Code::TokenExpired => return Ok(StatusCode::NO_CONTENT),
             checked => checked?,
         }
     }
-    remove(&shared, session, party, TargetKind::Email, None).await
+    remove(&state, session, party, TargetKind::Email, None).await
 }
 
 /// Open the page that stops resume emails
@@ -185,12 +185,12 @@ async fn unsubscribe(
         (status = 401, description = "token_missing, token_bad, token_expired"),
         (status = 403, description = "wrong_session")))]
 async fn unsubscribe_page(
-    shared: SharedState,
+    state: SharedState,
     Session(session): Session,
     params: Params,
 ) -> Result<Redirect, Problem> {
-    let (party, token, _) = subscriber(&shared, session, &params)?;
-    let service = shared.sessions().summary(customer(party), session).await?.head.service;
+    let (party, token, _) = subscriber(&state, session, &params)?;
+    let service = state.sessions().summary(customer(party), session).await?.head.service;
     let service: String = form_urlencoded::byte_serialize(service.as_bytes()).collect();
     // Relative, so that it keeps a prefix that a proxy adds.
     Ok(Redirect::to(&format!("../../../chat?service={service}#session={session}&unsubscribe={token}")))
@@ -198,12 +198,12 @@ async fn unsubscribe_page(
 
 /// The party that a valid unsubscribe token names, the token, and the hash of its recipient's address.
 fn subscriber<'a>(
-    shared: &ApiState,
+    state: &ApiState,
     addressed: SessionId,
     params: &'a Params,
 ) -> Result<(PartyId, &'a str, Option<u64>), Problem> {
     let token = params.text("token").ok_or(Code::TokenMissing)?;
-    let (session, party, address) = match shared.signer.open(token, shared.runtime.patient())?.0 {
+    let (session, party, address) = match state.signer.open(token, state.runtime.patient())?.0 {
         Claim::Unsubscribe { session, party } => (session, party, None),
         Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe } => {
             (session, party, Some(address))
@@ -214,14 +214,14 @@ fn subscriber<'a>(
 }
 
 async fn remove(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     party: PartyId,
     kind: TargetKind,
     device: Option<String>,
 ) -> Result<StatusCode, Problem> {
     let removal = RemoveDeliveryTarget { kind, id: None, device, why: TargetRemoval::Requested };
-    match ask(shared, session, party, Act::RemoveDeliveryTarget(removal)).await {
+    match ask(state, session, party, Act::RemoveDeliveryTarget(removal)).await {
         // A conversation that has ended notifies nobody.
         Ok(()) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(StatusCode::NO_CONTENT),
         Err(error) => Err(error.into()),
@@ -230,13 +230,13 @@ async fn remove(
 
 /// These acts state a result, so a retry needs no id of its own.
 pub(crate) async fn ask(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     party: PartyId,
     act: Act,
 ) -> Result<(), RequestError> {
-    let request = ActRequest { by: Actor::Party(party), id: shared.draw_id(), after: None, act };
-    shared.sessions().ask(customer(party), session, request).await.map(drop)
+    let request = ActRequest { by: Actor::Party(party), id: state.draw_id(), after: None, act };
+    state.sessions().ask(customer(party), session, request).await.map(drop)
 }
 
 pub(super) const fn customer(party: PartyId) -> Principal {

@@ -49,11 +49,11 @@ struct LinkRating {
         (status = 403, description = "wrong_session"),
         (status = 410, description = "session_closed: it has been rated, or cannot be rated now")))]
 async fn rate(
-    shared: SharedState,
+    state: SharedState,
     Session(addressed): Session,
     Body(body): Body<LinkRating>,
 ) -> Result<StatusCode, Problem> {
-    let (claim, _) = shared.signer.open(&body.token, shared.runtime.patient())?;
+    let (claim, _) = state.signer.open(&body.token, state.runtime.patient())?;
     let Claim::Rating { session, party, address } = claim else {
         return Err(Code::TokenInvalid.into());
     };
@@ -61,7 +61,7 @@ async fn rate(
         return Err(Code::WrongSession.into());
     }
     if address != 0 {
-        Recipient { session, party, address }.check(&shared).await?;
+        Recipient { session, party, address }.check(&state).await?;
     }
     let comment = body.comment.as_deref().map(str::trim).filter(|comment| !comment.is_empty());
     if comment.is_some_and(|comment| comment.chars().count() > COMMENT_CHARS) {
@@ -77,7 +77,7 @@ async fn rate(
     for (id, text) in answers.into_iter().flatten() {
         let act = Act::Send { text, rich: None, audience: Audience::All, reply_to: None };
         let request = ActRequest { by: Actor::Party(party), id: MessageId(id.to_owned()), after: None, act };
-        match shared.sessions().ask(customer(party), session, request).await {
+        match state.sessions().ask(customer(party), session, request).await {
             Ok(_) => {}
             Err(RequestError::Rejected(Rejection::IdReused | Rejection::Stopped | Rejection::NoSession)) => {
                 return Err(Code::SessionClosed.into());

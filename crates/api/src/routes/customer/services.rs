@@ -122,13 +122,13 @@ fn field_kinds() -> ObjectBuilder {
     params(("language" = Option<String>, Query)),
     responses((status = 200, body = ServiceJson), (status = 404, description = "no_service")))]
 async fn show(
-    shared: SharedState,
+    state: SharedState,
     Path(name): Path<String>,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let center = shared.center();
-    let now = shared.runtime.now();
+    let center = state.center();
+    let now = state.runtime.now();
     let (name, service) = center.services.get_key_value(&name).ok_or_else(no_service)?;
     let hours = center.hours_of(service);
     let leave_message = center.features(service).leave_message;

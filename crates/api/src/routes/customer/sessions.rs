@@ -41,19 +41,19 @@ pub(super) fn routes() -> Routes {
     responses((status = 201, body = Entered), (status = 409, description = "creation_key_reused"),
         (status = 429, description = "too_many_sessions")))]
 async fn create(
-    shared: SharedState,
+    state: SharedState,
     Address(address): Address,
     key: Key,
     Body(body): Body<bodies::Create>,
 ) -> Result<Response, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
-    let identity = read_identity(&shared, service, body.identity.as_deref())?;
+    let identity = read_identity(&state, service, body.identity.as_deref())?;
     let (subject, claims) = identity.map(|identity| (identity.subject, identity.identifiers)).unzip();
     let caller = subject.as_deref().map_or(Caller::Anonymous, Caller::Identity);
-    let session = key.session(&shared, name, &caller)?;
+    let session = key.session(&state, name, &caller)?;
     if caller.is_anonymous() {
-        shared.creations.count(address)?;
+        state.creations.count(address)?;
     }
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
     let contact = body.contact.unwrap_or_default();
@@ -84,16 +84,16 @@ async fn create(
     let act = Act::Create { init: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal::of(by);
     let receipt = match claims {
-        Some(claims) => Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?,
-        None => begin(&shared, &who, session, id, act).await?,
+        Some(claims) => Box::pin(begin_with_claims(&state, &who, session, id, act, claims)).await?,
+        None => begin(&state, &who, session, id, act).await?,
     };
-    Ok(entered(&shared, session, &receipt, stays_open(&center, service)))
+    Ok(entered(&state, session, &receipt, stays_open(&center, service)))
 }
 
 /// Like [`begin`], and stores claims that the service does not trust, for the privacy search. An owner of
 /// 0.6.0 rejects their keys, and a session that it has created lacks them.
 async fn begin_with_claims(
-    shared: &ApiState,
+    state: &ApiState,
     who: &Principal,
     session: SessionId,
     id: MessageId,
@@ -104,9 +104,9 @@ async fn begin_with_claims(
     if let Act::Create { init, .. } = &mut claiming {
         init.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
     }
-    match begin(shared, who, session, id.clone(), claiming).await {
+    match begin(state, who, session, id.clone(), claiming).await {
         Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {
-            begin(shared, who, session, id, act).await
+            begin(state, who, session, id, act).await
         }
         result => result,
     }
@@ -121,7 +121,7 @@ pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, s
 
 /// Creates a session. `id` is derived from the normalized request.
 pub async fn begin(
-    shared: &ApiState,
+    state: &ApiState,
     who: &Principal,
     session: SessionId,
     id: MessageId,
@@ -129,7 +129,7 @@ pub async fn begin(
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
     let request = ActRequest { by: who.by.clone(), id, after: None, act };
-    shared.sessions().ask(who.clone(), session, request).await.map_err(create_error)
+    state.sessions().ask(who.clone(), session, request).await.map_err(create_error)
 }
 
 /// The id of a creation is derived from its idempotency key, so a conflict means that the key was reused.
@@ -149,20 +149,20 @@ pub fn no_service() -> Problem {
 }
 
 fn read_identity(
-    shared: &ApiState,
+    state: &ApiState,
     service: &Service,
     jwt: Option<&str>,
 ) -> Result<Option<identity::Identity>, Problem> {
     match jwt {
-        Some(jwt) => identity::read(service, jwt, shared.runtime.now()).map(Some),
+        Some(jwt) => identity::read(service, jwt, state.runtime.now()).map(Some),
         None if service.anonymous => Ok(None),
         None => Err(Problem { field: Some("identity".into()), ..Code::IdentityRequired.into() }),
     }
 }
 
-pub(super) fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
+pub(super) fn entered(state: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
     let party = receipt.party.unwrap_or(PartyId(1));
-    let (token, expires) = shared.customer_token(session, party, is_async);
+    let (token, expires) = state.customer_token(session, party, is_async);
     let entered = Entered {
         session: session.to_string(),
         party: party.0,
@@ -184,12 +184,12 @@ pub(super) fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt, 
     responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
         (status = 410, description = "invitation_used")))]
 async fn join(
-    shared: SharedState,
+    state: SharedState,
     Session(addressed): Session,
     key: Key,
     Body(body): Body<bodies::Join>,
 ) -> Result<Response, Problem> {
-    let (claim, _) = shared.signer.open(&body.invitation, shared.runtime.patient())?;
+    let (claim, _) = state.signer.open(&body.invitation, state.runtime.patient())?;
     let Claim::Invitation { session, nick } = claim else {
         return Err(Problem { field: Some("invitation".into()), ..Code::TokenInvalid.into() });
     };
@@ -211,26 +211,26 @@ async fn join(
     let who = Principal::of(Actor::System);
     // `after` 0 finds the first use of the invitation, however many events followed it.
     let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
-    let receipt = shared.sessions().ask(who, session, ask).await?;
+    let receipt = state.sessions().ask(who, session, ask).await?;
     let party = receipt.party.ok_or(Code::Internal)?;
-    if receipt.repeated && key.0.is_none() && !has_nick(&shared, session, party, &nick).await? {
+    if receipt.repeated && key.0.is_none() && !has_nick(&state, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
     }
-    Ok(entered(&shared, session, &receipt, joined_async(&shared, session, party).await?))
+    Ok(entered(&state, session, &receipt, joined_async(&state, session, party).await?))
 }
 
 /// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
-async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
-    let center = shared.center();
+async fn joined_async(state: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
+    let center = state.center();
     if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
     let who = Principal::of(Actor::Party(party));
-    Ok(is_async(shared, &shared.sessions().summary(who, session).await?.head.service))
+    Ok(is_async(state, &state.sessions().summary(who, session).await?.head.service))
 }
 
-fn is_async(shared: &ApiState, service: &str) -> bool {
-    let center = shared.center();
+fn is_async(state: &ApiState, service: &str) -> bool {
+    let center = state.center();
     center.services.get(service).is_some_and(|service| stays_open(&center, service))
 }
 
@@ -241,26 +241,21 @@ pub(super) fn stays_open(center: &Center, service: &Service) -> bool {
 
 /// Whether the party has this nickname or has left. Without an idempotency key, only the nickname
 /// distinguishes a retry from another person.
-async fn has_nick(
-    shared: &ApiState,
-    session: SessionId,
-    party: PartyId,
-    nick: &str,
-) -> Result<bool, Problem> {
+async fn has_nick(state: &ApiState, session: SessionId, party: PartyId, nick: &str) -> Result<bool, Problem> {
     let who = Principal::of(Actor::Party(party));
-    let parties = shared.sessions().summary(who, session).await?.parties;
+    let parties = state.sessions().summary(who, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }
 
 /// Get the session status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
-async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
-    let summary = shared.sessions().summary(caller.who(), caller.session).await?;
+async fn show(state: SharedState, caller: Customer) -> Result<Response, Problem> {
+    let summary = state.sessions().summary(caller.who(), caller.session).await?;
     let mut status = SessionStatus::new(caller.session, &summary, false);
     status.identity_hash =
         summary.identity_hash().filter(|_| caller.party == PartyId(1) && !caller.is_resumed);
-    Ok(Json(status.of_service_at(&shared.center(), shared.runtime.now())).into_response())
+    Ok(Json(status.of_service_at(&state.center(), state.runtime.now())).into_response())
 }
 
 /// Renew the customer token
@@ -269,24 +264,24 @@ async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem
 #[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions",
     responses((status = 201, body = Entered)))]
 async fn renew(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     headers: axum::http::HeaderMap,
 ) -> Result<Response, Problem> {
     if caller.is_resumed {
         let token = crate::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
-        let (claim, _) = shared.signer.open(token, shared.runtime.patient())?;
-        return super::notifications::resumed(&shared, caller.session, caller.party, &claim).await;
+        let (claim, _) = state.signer.open(token, state.runtime.patient())?;
+        return super::notifications::resumed(&state, caller.session, caller.party, &claim).await;
     }
-    let summary = shared.sessions().summary(caller.who(), caller.session).await?;
+    let summary = state.sessions().summary(caller.who(), caller.session).await?;
     let receipt = Receipt {
         seq: summary.seq,
-        at: shared.runtime.now(),
+        at: state.runtime.now(),
         repeated: true,
         party: Some(caller.party),
         masked: 0,
     };
-    Ok(entered(&shared, caller.session, &receipt, is_async(&shared, &summary.head.service)))
+    Ok(entered(&state, caller.session, &receipt, is_async(&state, &summary.head.service)))
 }
 
 /// Continue a closed conversation in a new session
@@ -299,16 +294,16 @@ async fn renew(
         (status = 409, description = "session_open, not_async"),
         (status = 410, description = "reopen_expired"), (status = 429, description = "too_many_sessions")))]
 async fn reopen(
-    shared: SharedState,
+    state: SharedState,
     Address(address): Address,
     caller: Customer,
 ) -> Result<Response, Problem> {
     if caller.is_resumed {
         return Err(Code::NotAllowed.into());
     }
-    shared.creations.count(address)?;
-    let (session, receipt) = shared.sessions().reopen(&caller).await?;
-    Ok(entered(&shared, session, &receipt, true))
+    state.creations.count(address)?;
+    let (session, receipt) = state.sessions().reopen(&caller).await?;
+    Ok(entered(&state, session, &receipt, true))
 }
 
 /// The first message of the new session.
@@ -327,20 +322,20 @@ struct Continuation {
     responses((status = 201, body = Entered), (status = 403, description = "not_allowed"),
         (status = 409, description = "session_open"), (status = 429, description = "too_many_sessions")))]
 async fn continue_closed(
-    shared: SharedState,
+    state: SharedState,
     Address(address): Address,
     caller: Customer,
     key: Key,
     Body(body): Body<Continuation>,
 ) -> Result<Response, Problem> {
-    shared.creations.count(address)?;
+    state.creations.count(address)?;
     Act::say(&body.text, Audience::All).normalized().check_size()?;
     let first = FirstMessage {
-        key: key.session(&shared, "", &Caller::Anonymous)?,
+        key: key.session(&state, "", &Caller::Anonymous)?,
         text: lines(&body.text).into_owned(),
     };
-    let (session, receipt) = shared.sessions().continue_closed(&caller, first).await?;
-    Ok(entered(&shared, session, &receipt, true))
+    let (session, receipt) = state.sessions().continue_closed(&caller, first).await?;
+    Ok(entered(&state, session, &receipt, true))
 }
 
 /// Get the conversation in which staff replied to a closed one
@@ -349,12 +344,12 @@ async fn continue_closed(
 /// conversation, which may have ended too. The token of a resume link never finds one.
 #[utoipa::path(post, path = "/v1/sessions/{session}/follow-up", tag = "sessions",
     responses((status = 201, body = Entered), (status = 204, description = "Nobody has replied")))]
-async fn follow_up(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
-    let head = shared.sessions().summary(caller.who(), caller.session).await?.head;
+async fn follow_up(state: SharedState, caller: Customer) -> Result<Response, Problem> {
+    let head = state.sessions().summary(caller.who(), caller.session).await?.head;
     let own = head.follow_up.filter(|entry| entry.customer == Some(caller.party) && !caller.is_resumed);
     let Some(session) = own.and_then(|entry| entry.replied_in) else {
         return Ok(StatusCode::NO_CONTENT.into_response());
     };
-    let receipt = Receipt { seq: Seq(1), at: shared.runtime.now(), repeated: true, party: None, masked: 0 };
-    Ok(entered(&shared, session, &receipt, true))
+    let receipt = Receipt { seq: Seq(1), at: state.runtime.now(), repeated: true, party: None, masked: 0 };
+    Ok(entered(&state, session, &receipt, true))
 }

@@ -24,7 +24,7 @@ pub(super) fn routes() -> Routes {
         ("background" = Option<bool>, Query, description = "The client does not show the conversation.")),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
 async fn socket(
-    shared: SharedState,
+    state: SharedState,
     caller: Customer,
     params: Params,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
@@ -39,5 +39,5 @@ async fn socket(
         recipient: caller.recipient.map(Box::new),
         expires: Some(caller.expires),
     };
-    Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, from)))
+    Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, peer, from)))
 }

@@ -17,12 +17,12 @@ use super::position;
 use crate::policy::ApiState;
 
 /// The structured part to store with a message; `None` for plain text.
-pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Result<Option<Rich>, Problem> {
+pub async fn kept(state: &ApiState, chat: &Chat, form: &Form, text: &str) -> Result<Option<Rich>, Problem> {
     let kind = form.get(TYPE).filter(|kind| *kind != TEXT);
     let attributes = form.get(ATTRIBUTES).and_then(|text| serde_json::from_str::<Value>(text).ok());
     let attributes = attributes.filter(|all| all.as_object().is_some_and(|all| !all.is_empty()));
     if let (None, Some(index)) = (kind, attributes.as_ref().and_then(related))
-        && let Some(answer) = answer(shared, chat, index, text).await?
+        && let Some(answer) = answer(state, chat, index, text).await?
     {
         return Ok(Some(Rich::Answer(answer)));
     }
@@ -40,8 +40,8 @@ fn related(attributes: &Value) -> Option<u64> {
 }
 
 /// Interprets `text` as an answer to the question at position `index`.
-async fn answer(shared: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
-    let page = match shared.sessions().page(chat.who(), chat.session, position::seen(index), 1).await {
+async fn answer(state: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
+    let page = match state.sessions().page(chat.who(), chat.session, position::seen(index), 1).await {
         Err(RequestError::Rejected(_)) => return Ok(None),
         page => page?,
     };

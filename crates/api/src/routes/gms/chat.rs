@@ -44,19 +44,19 @@ impl std::fmt::Debug for Key {
 
 impl Chat {
     /// Issues a new key for this customer.
-    pub fn begun(shared: &ApiState, session: SessionId, party: PartyId) -> Self {
-        let expires = shared.runtime.now().plus(KEY);
-        let key = Key(shared.signer.sign(&Claim::Customer { session, party }, expires));
+    pub fn begun(state: &ApiState, session: SessionId, party: PartyId) -> Self {
+        let expires = state.runtime.now().plus(KEY);
+        let key = Key(state.signer.sign(&Claim::Customer { session, party }, expires));
         Self { session, party, key }
     }
 
     /// Verifies a key. A key that is older than `RENEWED_AFTER` is replaced.
-    pub fn open(shared: &ApiState, key: Option<&str>) -> Result<Self, Problem> {
+    pub fn open(state: &ApiState, key: Option<&str>) -> Result<Self, Problem> {
         let key = key.ok_or(Code::TokenMissing)?;
-        let (claim, expires) = shared.signer.open(key, shared.runtime.patient())?;
+        let (claim, expires) = state.signer.open(key, state.runtime.patient())?;
         let Claim::Customer { session, party } = claim else { return Err(Code::TokenInvalid.into()) };
-        if expires.since(shared.runtime.now()) < KEY - RENEWED_AFTER {
-            return Ok(Self::begun(shared, session, party));
+        if expires.since(state.runtime.now()) < KEY - RENEWED_AFTER {
+            return Ok(Self::begun(state, session, party));
         }
         Ok(Self { session, party, key: Key(key.to_owned()) })
     }
@@ -80,36 +80,36 @@ impl Chat {
 
     /// Reads one page of the transcript, starting at position `from`. `chat_ended` is set only on the last
     /// page.
-    pub async fn read(&self, shared: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
-        let (mut page, from) = match self.page(shared, position::seen(from)).await {
+    pub async fn read(&self, state: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
+        let (mut page, from) = match self.page(state, position::seen(from)).await {
             // The conversation was restored from a backup, and the client's position is beyond the last
             // event. Send the whole transcript again, with the same positions.
-            Err(RequestError::Rejected(Rejection::Rewound)) => (self.page(shared, Seq(0)).await?, 1),
+            Err(RequestError::Rejected(Rejection::Rewound)) => (self.page(state, Seq(0)).await?, 1),
             page => (page?, from),
         };
-        let (mut messages, mut next) = events::shown(&page, self.party, from, shared.runtime.now());
+        let (mut messages, mut next) = events::shown(&page, self.party, from, state.runtime.now());
         // Skip empty pages. The Genesys Widgets client ignores `nextPosition` and continues after the last
         // message that it received, so it would request an empty page forever.
         while messages.is_empty() && page.more {
-            page = self.page(shared, page.next).await?;
-            (messages, next) = events::shown(&page, self.party, next, shared.runtime.now());
+            page = self.page(state, page.next).await?;
+            (messages, next) = events::shown(&page, self.party, next, state.runtime.now());
         }
         let chat_ended = !page.more && self.is_over(&page);
         Ok(Answer { messages, chat_ended, ..self.answer(next) })
     }
 
     /// A response with only the newest event that has a GMS representation.
-    pub async fn newest(&self, shared: &Arc<ApiState>) -> Result<Answer, Problem> {
-        let last = shared.sessions().summary(self.who(), self.session).await?.seq;
+    pub async fn newest(&self, state: &Arc<ApiState>) -> Result<Answer, Problem> {
+        let last = state.sessions().summary(self.who(), self.session).await?.seq;
         let mut back = 16;
         loop {
             let from = Seq(last.0.saturating_sub(back));
-            let mut answer = self.read(shared, position::after(from)).await?;
+            let mut answer = self.read(state, position::after(from)).await?;
             let mut newest = answer.messages.pop();
             let mut reached = from;
             while (reached.next()..last).contains(&position::seen(answer.next_position)) {
                 reached = position::seen(answer.next_position);
-                answer = self.read(shared, answer.next_position).await?;
+                answer = self.read(state, answer.next_position).await?;
                 newest = answer.messages.pop().or(newest);
                 answer.messages.clear();
             }
@@ -124,8 +124,8 @@ impl Chat {
     }
 
     /// A response with the chat's current state and no events.
-    pub async fn standing(&self, shared: &Arc<ApiState>) -> Result<Answer, Problem> {
-        let summary = shared.sessions().summary(self.who(), self.session).await?;
+    pub async fn standing(&self, state: &Arc<ApiState>) -> Result<Answer, Problem> {
+        let summary = state.sessions().summary(self.who(), self.session).await?;
         let chat_ended =
             summary.head.ended.is_some() || !summary.parties.iter().any(|party| party.id == self.party);
         Ok(Answer { chat_ended, ..self.answer(position::after(summary.seq)) })
@@ -137,8 +137,8 @@ impl Chat {
     }
 
     /// The events after `from`, and their authors.
-    pub async fn page(&self, shared: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
-        let page = shared.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
+    pub async fn page(&self, state: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
+        let page = state.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
         Ok(paging::fit(page))
     }
 }

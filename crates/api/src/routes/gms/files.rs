@@ -48,17 +48,17 @@ impl OfFile {
 }
 
 /// The upload limits, as a synthetic event that is not part of the transcript.
-pub async fn limits(shared: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Problem> {
-    let limits = files::limits(shared, chat.who(), chat.session).await?;
-    let mut answer = chat.standing(shared).await?;
+pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Problem> {
+    let limits = files::limits(state, chat.who(), chat.session).await?;
+    let mut answer = chat.standing(state).await?;
     let last = position::seen(answer.next_position);
-    answer.messages.push(Cast::default().file_limits(last, shared.runtime.now(), user_data(&limits)));
+    answer.messages.push(Cast::default().file_limits(last, state.runtime.now(), user_data(&limits)));
     Ok(answer)
 }
 
 /// Performs a file operation.
 pub async fn perform(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     what: OfFile,
     form: &Form,
@@ -67,23 +67,23 @@ pub async fn perform(
     body: Body,
 ) -> Result<Response, Problem> {
     match what {
-        OfFile::Upload => upload(shared, chat, form, key, headers, body).await.map(Answer::into_response),
+        OfFile::Upload => upload(state, chat, form, key, headers, body).await.map(Answer::into_response),
         OfFile::Download(seq) => {
-            let link = files::link(shared, chat.who(), chat.session, seq, None, None).await?;
+            let link = files::link(state, chat.who(), chat.session, seq, None, None).await?;
             let token = link.url.rsplit('/').next().unwrap_or_default();
-            files::download(shared, token, headers, &Params::default()).await
+            files::download(state, token, headers, &Params::default()).await
         }
         OfFile::Delete(seq) => {
-            let id = key.id(shared, None)?;
-            files::remove(shared, chat.who(), chat.session, (seq, id)).await?;
-            Ok(chat.standing(shared).await?.into_response())
+            let id = key.id(state, None)?;
+            files::remove(state, chat.who(), chat.session, (seq, id)).await?;
+            Ok(chat.standing(state).await?.into_response())
         }
     }
 }
 
 /// Uploads the first file of the form in `body`.
 async fn upload(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     form: &Form,
     key: &Key,
@@ -101,13 +101,13 @@ async fn upload(
     let new = NewFile {
         who: chat.who(),
         session: chat.session,
-        id: key.id(shared, None)?,
+        id: key.id(state, None)?,
         after: None,
         name: file.name,
         audience: Audience::All,
         length: file.bytes,
     };
-    let receipt = files::upload(shared, new, at_least, parser.stream(part)).await?;
+    let receipt = files::upload(state, new, at_least, parser.stream(part)).await?;
     let mut answer = chat.answer(position::after(receipt.seq));
     answer.user_data.insert("file-id", receipt.seq.to_string());
     Ok(answer)

@@ -36,24 +36,24 @@ fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
 }
 
 /// The router's fallback. The GMS prefix is configurable, so GMS paths cannot be static routes.
-pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
-    let center = shared.center();
+pub async fn serve(State(state): State<Arc<ApiState>>, request: Request) -> Response {
+    let center = state.center();
     let path = request.uri().path().to_owned();
     let Some(rest) = below(&center, &path) else {
         return Problem::from(Code::NotFound).into_response();
     };
     let (parts, body) = request.into_parts();
     if comet::is_comet(rest) {
-        return comet::answer(&shared, (&center, rest), parts, body).await.into_response();
+        return comet::answer(&state, (&center, rest), parts, body).await.into_response();
     }
-    rest::answer(&shared, (&center, rest), parts, body).await
+    rest::answer(&state, (&center, rest), parts, body).await
 }
 
 /// Like [`serve`], but only for file requests.
-pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
-    let route = below(&shared.center(), request.uri().path()).map(rest::Route::of);
+pub async fn serve_files(State(state): State<Arc<ApiState>>, request: Request) -> Response {
+    let route = below(&state.center(), request.uri().path()).map(rest::Route::of);
     if route.is_some_and(|route| route.is_of_files()) {
-        return serve(State(shared), request).await;
+        return serve(State(state), request).await;
     }
     Problem::from(Code::NotFound).into_response()
 }
@@ -61,9 +61,9 @@ pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) 
 /// CORS middleware that allows any origin to call the GMS API. Some clients send cookies, and browsers do not
 /// accept the origin `*` for such requests. The response therefore echoes the request's origin. Echoing is
 /// safe because cookies are not used for authentication.
-pub async fn cross_origin(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
+pub async fn cross_origin(State(state): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();
-    let (Some(origin), Some(_)) = (origin, below(&shared.center(), request.uri().path())) else {
+    let (Some(origin), Some(_)) = (origin, below(&state.center(), request.uri().path())) else {
         return next.run(request).await;
     };
     let wanted = request.headers().get(header::ACCESS_CONTROL_REQUEST_HEADERS).cloned();

@@ -80,21 +80,21 @@ impl Operation {
 
 /// Creates a conversation, and returns it with its events so far.
 pub async fn begin(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     named: &str,
     form: &Form,
     address: Option<IpAddr>,
     key: Key,
 ) -> Result<(Chat, Answer), Problem> {
-    let center = shared.center();
+    let center = state.center();
     let is_async = form.data().any(|data| data == ("GCTI_Chat_AsyncMode", "true"));
     let (name, service) = service(&center, named, is_async).ok_or_else(no_service)?;
     if !service.anonymous {
         return Err(Code::IdentityRequired.into());
     }
     check_person(service, form)?;
-    let session = key.session(shared, name, &Caller::Anonymous)?;
-    shared.creations.count(address)?;
+    let session = key.session(state, name, &Caller::Anonymous)?;
+    state.creations.count(address)?;
     let (nick, mut init) = session_init(name, service, center.version, form);
     if center.features(service).ask_rating {
         // Disable the survey by default. The survey starts after the chat closes, and GMS clients accept no
@@ -105,10 +105,10 @@ pub async fn begin(
     let id = key.create(&(&nick, &init.contact, &init.data));
     let act = Act::Create { init: Box::new(init), customer: Some(nick), text: None }.normalized();
     let who = Principal::of(by);
-    let receipt = begin_session(shared, &who, session, id, act).await?;
-    let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));
-    super::push::register(shared, &chat, form).await?;
-    let answer = chat.read(shared, 1).await?;
+    let receipt = begin_session(state, &who, session, id, act).await?;
+    let chat = Chat::begun(state, session, receipt.party.unwrap_or(PartyId(1)));
+    super::push::register(state, &chat, form).await?;
+    let answer = chat.read(state, 1).await?;
     Ok((chat, answer))
 }
 
@@ -168,7 +168,7 @@ pub fn service<'a>(center: &'a Center, named: &str, is_async: bool) -> Option<(&
 
 /// Performs an operation. The response contains the events from the client's position onward.
 pub async fn perform(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     operation: Operation,
     form: &Form,
@@ -177,32 +177,32 @@ pub async fn perform(
     match operation {
         Operation::Refresh => {
             if let Some(preview) = form.get("message") {
-                send_typing(shared, chat, true, Some(preview)).await;
+                send_typing(state, chat, true, Some(preview)).await;
             }
-            return read(shared, chat, Some(form.position().unwrap_or(1))).await;
+            return read(state, chat, Some(form.position().unwrap_or(1))).await;
         }
         Operation::Typing(on) => {
-            send_typing(shared, chat, on, form.get("message").filter(|_| on)).await;
-            return read(shared, chat, form.position()).await;
+            send_typing(state, chat, on, form.get("message").filter(|_| on)).await;
+            return read(state, chat, form.position()).await;
         }
-        Operation::FileLimits => return files::limits(shared, chat).await,
-        Operation::UpdateData => super::push::register(shared, chat, form).await?,
+        Operation::FileLimits => return files::limits(state, chat).await,
+        Operation::UpdateData => super::push::register(state, chat, form).await?,
         _ => {}
     }
     let mut act = act(operation, form)?;
     if let Act::Send { text, rich, .. } = &mut act {
-        *rich = attributes::kept(shared, chat, form, text).await?.map(Box::new);
+        *rich = attributes::kept(state, chat, form, text).await?.map(Box::new);
     }
-    let receipt = write(shared, chat, act, form.position(), key).await?;
+    let receipt = write(state, chat, act, form.position(), key).await?;
     if operation == Operation::Disconnect {
-        let last = read(shared, chat, form.position())
+        let last = read(state, chat, form.position())
             .await
             .unwrap_or_else(|_| chat.answer(position::after(receipt.seq)));
         return Ok(Answer { chat_ended: true, ..last });
     }
     match form.position() {
         None => Ok(chat.answer(position::after(receipt.seq))),
-        position => read(shared, chat, position).await,
+        position => read(state, chat, position).await,
     }
 }
 
@@ -251,69 +251,69 @@ fn custom(form: &Form) -> Notice {
 
 /// Reads the events starting at `position`. A negative position returns only the newest event, and 0 or
 /// `None` returns the chat's state without events.
-async fn read(shared: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Result<Answer, Problem> {
+async fn read(state: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Result<Answer, Problem> {
     match position.map(u64::try_from) {
-        None | Some(Ok(0)) => chat.standing(shared).await,
-        Some(Ok(from)) => chat.read(shared, from).await,
-        Some(Err(_)) => chat.newest(shared).await,
+        None | Some(Ok(0)) => chat.standing(state).await,
+        Some(Ok(from)) => chat.read(state, from).await,
+        Some(Err(_)) => chat.newest(state).await,
     }
 }
 
 /// Sends a typing indicator. Errors are ignored, because a lost indicator is harmless.
-async fn send_typing(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
+async fn send_typing(state: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
     let act = Act::Typing { on, preview: preview.map(str::to_owned) };
     let ask = ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), after: None, act };
-    let _ = shared.sessions().ask(chat.who(), chat.session, ask).await;
+    let _ = state.sessions().ask(chat.who(), chat.session, ask).await;
 }
 
 /// Stores an act exactly once. Without an idempotency key, a request counts as a duplicate if the same
 /// content was sent with the same transcript position in the last two minutes. The two requests may arrive at
 /// different nodes. If the request has neither a key nor a position, duplicates cannot be detected.
 async fn write(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     act: Act,
     position: Option<i64>,
     key: &Key,
 ) -> Result<Receipt, Problem> {
-    let sent = Sent::begin(&shared.runtime);
-    let answer = write_once(shared, chat, act, position, key).await;
+    let sent = Sent::begin(&state.runtime);
+    let answer = write_once(state, chat, act, position, key).await;
     sent.answered(answer.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     answer
 }
 
 async fn write_once(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     act: Act,
     position: Option<i64>,
     key: &Key,
 ) -> Result<Receipt, Problem> {
     if key.0.is_some() {
-        return Ok(ask(shared, chat, key.id(shared, None)?, &act).await?);
+        return Ok(ask(state, chat, key.id(state, None)?, &act).await?);
     }
-    let guesses = shared.center().gms.as_ref().is_none_or(|gms| gms.repeats == Repeats::Guess);
+    let guesses = state.center().gms.as_ref().is_none_or(|gms| gms.repeats == Repeats::Guess);
     let place =
         position.and_then(|position| u64::try_from(position).ok()).filter(|place| *place > 0 && guesses);
     if let (Some(place), Some(content)) = (place, content(&act)) {
         for attempt in 0..MAX_DERIVED_IDS {
-            match ask(shared, chat, derived_id(place, &content, attempt), &act).await {
+            match ask(state, chat, derived_id(place, &content, attempt), &act).await {
                 // The id belongs to a different text with the same short hash.
                 Err(RequestError::Rejected(Rejection::IdReused)) => {}
                 // The stored message is too old for this request to be a retry. Treat the request as a new
                 // message from a client whose position never advances.
                 Ok(receipt)
-                    if receipt.repeated && shared.runtime.now().since(receipt.at) > REPEATED_WITHIN => {}
+                    if receipt.repeated && state.runtime.now().since(receipt.at) > REPEATED_WITHIN => {}
                 answer => return Ok(answer?),
             }
         }
     }
-    Ok(ask(shared, chat, shared.draw_id(), &act).await?)
+    Ok(ask(state, chat, state.draw_id(), &act).await?)
 }
 
-async fn ask(shared: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
+async fn ask(state: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
     let ask = ActRequest { by: Actor::Party(chat.party), id, after: None, act: act.clone() };
-    shared.sessions().ask(chat.who(), chat.session, ask).await
+    state.sessions().ask(chat.who(), chat.session, ask).await
 }
 
 /// The content that distinguishes one message from another; `None` for acts that are safe to repeat.

@@ -44,7 +44,7 @@ impl From<Payload> for Body {
 
 /// Reads the form. Of a streamed upload it has only the fields before the file.
 pub async fn receive(
-    shared: &ApiState,
+    state: &ApiState,
     (route, has_upstream): (&Route, bool),
     headers: &HeaderMap,
     body: Body,
@@ -64,7 +64,7 @@ pub async fn receive(
         }
     }
     let form = leading.ok_or_else(|| Problem::too_large("body", WIRE_BYTES as u64))?;
-    match Chat::open(shared, form.get("secureKey")) {
+    match Chat::open(state, form.get("secureKey")) {
         Ok(_) if route.is_upload(&form) => Ok((form, Payload::Streamed(reader.into_body()))),
         Err(problem) if is_final(&problem, has_upstream) => Err(problem),
         Ok(_) | Err(_) => parse(headers, buffer_upload(reader).await?).await,

@@ -16,15 +16,15 @@ const DEVICE: &str = "gms";
 
 /// Registers the device that the form names, if any. GMS clients cannot be told that push is unavailable, so
 /// an unknown, unconfigured or invalid device is dropped.
-pub async fn register(shared: &ApiState, chat: &Chat, form: &Form) -> Result<(), Problem> {
+pub async fn register(state: &ApiState, chat: &Chat, form: &Form) -> Result<(), Problem> {
     let Some((registration, is_subscription)) = registration(form) else { return Ok(()) };
-    let Ok(mut target) = notifications::push_target(shared, chat.party, DEVICE.into(), registration) else {
+    let Ok(mut target) = notifications::push_target(state, chat.party, DEVICE.into(), registration) else {
         return Ok(());
     };
     if is_subscription {
         target.details.insert(PUSH_WHILE_PRESENT.into(), String::new());
     }
-    match notifications::ask(shared, chat.session, chat.party, Act::AddDeliveryTarget(Box::new(target))).await
+    match notifications::ask(state, chat.session, chat.party, Act::AddDeliveryTarget(Box::new(target))).await
     {
         // The flow may have closed the chat already.
         Ok(()) | Err(RequestError::Rejected(_)) => Ok(()),

@@ -102,7 +102,7 @@ fn decoded(part: &str) -> String {
 
 /// Handles a request, or forwards it to the upstream server.
 pub async fn answer(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     (center, rest): (&Center, &str),
     parts: Parts,
     body: Body,
@@ -115,25 +115,22 @@ pub async fn answer(
     if parts.method != Method::POST {
         return Problem::from(Code::WrongMethod).into_response();
     }
-    let (form, payload) = match payload::receive(shared, (&route, old.is_some()), &parts.headers, body).await
-    {
+    let (form, payload) = match payload::receive(state, (&route, old.is_some()), &parts.headers, body).await {
         Ok(received) => received,
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
         Err(problem) => return rejected(&route, &Form::default(), &problem),
     };
     // An edge relays a file request to a node only if the `secureKey` is valid. The edge rejects other file
     // requests itself, to avoid transferring the file.
-    let is_relayed = shared.file_relay.get().is_some()
+    let is_relayed = state.file_relay.get().is_some()
         && route.is_of_files()
-        && Chat::open(shared, form.get("secureKey")).is_ok();
+        && Chat::open(state, form.get("secureKey")).is_ok();
     let forwarded = match (old, payload) {
-        (Some(old), Payload::Buffered(body)) if belongs_upstream(shared, old, &route, &form) => {
+        (Some(old), Payload::Buffered(body)) if belongs_upstream(state, old, &route, &form) => {
             upstream::forward(old, rest, &parts, body).await
         }
-        (_, payload) if is_relayed => {
-            relay::forward(shared, Request::from_parts(parts, payload.into())).await
-        }
-        (_, payload) => return answer_here(shared, &route, &form, parts, payload.into()).await,
+        (_, payload) if is_relayed => relay::forward(state, Request::from_parts(parts, payload.into())).await,
+        (_, payload) => return answer_here(state, &route, &form, parts, payload.into()).await,
     };
     forwarded.unwrap_or_else(|problem| rejected(&route, &form, &problem))
 }
@@ -149,23 +146,23 @@ async fn other_api(
 }
 
 async fn answer_here(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     route: &Route,
     form: &Form,
     mut parts: Parts,
     body: Body,
 ) -> Response {
-    let key = match Key::from_request_parts(&mut parts, shared).await {
+    let key = match Key::from_request_parts(&mut parts, state).await {
         Ok(key) => key,
         Err(problem) => return rejected(route, form, &problem),
     };
-    let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
+    let Ok(Address(address)) = Address::from_request_parts(&mut parts, state).await;
     if let Route::Create(service) = route {
-        let begun = in_time(shared, operations::begin(shared, service, form, address, key)).await;
+        let begun = in_time(state, operations::begin(state, service, form, address, key)).await;
         let answer = begun.map(|(_, answer)| answer);
         return answer.unwrap_or_else(|problem| Answer::default().rejected(&problem)).into_response();
     }
-    in_chat(shared, route, form, &key, &parts.headers, body).await
+    in_chat(state, route, form, &key, &parts.headers, body).await
 }
 
 /// Builds an error response. It echoes the client's ids, key and position, because clients copy these values
@@ -186,26 +183,26 @@ fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
 
 /// Whether a request belongs to the upstream server. A new conversation is assigned at random to Holdfast or
 /// to the upstream server. For an existing conversation, the `secureKey` identifies the server.
-fn belongs_upstream(shared: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
+fn belongs_upstream(state: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
-        return upstream::starts_upstream(shared, old);
+        return upstream::starts_upstream(state, old);
     }
-    upstream::owns_key(shared, form.get("secureKey").unwrap_or_default())
+    upstream::owns_key(state, form.get("secureKey").unwrap_or_default())
 }
 
 async fn in_chat(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     route: &Route,
     form: &Form,
     key: &Key,
     headers: &HeaderMap,
     body: Body,
 ) -> Response {
-    let chat = match Chat::open(shared, form.get("secureKey")) {
+    let chat = match Chat::open(state, form.get("secureKey")) {
         Ok(chat) => chat,
         Err(problem) => return Answer::default().rejected(&problem).into_response(),
     };
-    let done = dispatch(shared, &chat, route, form, key, headers, body).await;
+    let done = dispatch(state, &chat, route, form, key, headers, body).await;
     done.unwrap_or_else(|problem| {
         let from = form.position().and_then(|place| u64::try_from(place).ok()).unwrap_or(1);
         chat.answer(from).rejected(&problem).into_response()
@@ -213,7 +210,7 @@ async fn in_chat(
 }
 
 async fn dispatch(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     route: &Route,
     form: &Form,
@@ -227,24 +224,24 @@ async fn dispatch(
     }
     if let Some(what) = OfFile::of(operation, form) {
         // File transfers have no deadline.
-        return files::perform(shared, chat, what, form, key, headers, body).await;
+        return files::perform(state, chat, what, form, key, headers, body).await;
     }
     let operation = Operation::of(operation).ok_or(Code::NotFound)?;
-    in_time(shared, operations::perform(shared, chat, operation, form, key)).await.map(Answer::into_response)
+    in_time(state, operations::perform(state, chat, operation, form, key)).await.map(Answer::into_response)
 }
 
 /// Applies the response deadline. After a timeout the outcome is unknown, so the client retries. If the first
 /// attempt was stored, `operations::write` detects the duplicate by its idempotency key or transcript
 /// position.
 pub async fn in_time<T>(
-    shared: &ApiState,
+    state: &ApiState,
     answer: impl Future<Output = Result<T, Problem>>,
 ) -> Result<T, Problem> {
     tokio::select! {
         biased;
         answer = answer => answer,
-        () = shared.streams.until_isolated() => Err(Code::Partitioned.into()),
-        () = shared.runtime.sleep(Duration::from_millis(TIMEOUT_MS)) => Err(Code::Unknown.into()),
+        () = state.streams.until_isolated() => Err(Code::Partitioned.into()),
+        () = state.runtime.sleep(Duration::from_millis(TIMEOUT_MS)) => Err(Code::Unknown.into()),
     }
 }
 

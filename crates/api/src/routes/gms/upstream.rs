@@ -37,14 +37,14 @@ pub fn of<'a>(center: &'a Center, service: Option<&str>) -> Option<&'a Upstream>
 }
 
 /// Decides at random, by `share`, whether a new conversation starts upstream.
-pub fn starts_upstream(shared: &ApiState, old: &Upstream) -> bool {
-    shared.runtime.random() % 100 >= u128::from(old.share)
+pub fn starts_upstream(state: &ApiState, old: &Upstream) -> bool {
+    state.runtime.random() % 100 >= u128::from(old.share)
 }
 
 /// Whether a `secureKey` belongs to the upstream server, which is true of any key that Holdfast did not
 /// issue.
-pub fn owns_key(shared: &ApiState, key: &str) -> bool {
-    shared.signer.open(key, shared.runtime.patient()).err() == Some(Code::TokenInvalid)
+pub fn owns_key(state: &ApiState, key: &str) -> bool {
+    state.signer.open(key, state.runtime.patient()).err() == Some(Code::TokenInvalid)
 }
 
 /// Forwards a request and returns the response, both unchanged.

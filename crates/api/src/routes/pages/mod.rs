@@ -56,10 +56,10 @@ fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<
         let policy = policy(&address);
         let shows_widget = address == "/admin";
         let loader = (address == "/chat.js").then(|| Arc::new(Loader::default()));
-        let handler = move |State(shared): State<Arc<ApiState>>, uri: Uri, headers: HeaderMap| async move {
-            let widget = shows_widget.then(|| public_url(&shared, &uri, &headers)).flatten();
+        let handler = move |State(state): State<Arc<ApiState>>, uri: Uri, headers: HeaderMap| async move {
+            let widget = shows_widget.then(|| public_url(&state, &uri, &headers)).flatten();
             let policy = widget.and_then(|url| allow_frame(&policy, &url)).unwrap_or(policy);
-            let script = loader.map(|loader| loader.script(file, &shared.center()));
+            let script = loader.map(|loader| loader.script(file, &state.center()));
             answer(script.as_deref().unwrap_or(file), &headers, policy)
         };
         router.route(&address, get(handler))

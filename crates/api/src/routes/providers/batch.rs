@@ -18,7 +18,7 @@ pub(super) const CONCURRENCY: usize = 32;
 
 /// A verified request.
 pub(super) struct Post<'a> {
-    pub(super) shared: &'a ApiState,
+    pub(super) state: &'a ApiState,
     pub(super) channels: &'a Channels,
     /// The channel whose URL received it.
     pub(super) account: Arc<Account>,
@@ -87,7 +87,7 @@ impl Post<'_> {
             let is_unsend = matches!(event.kind, holdfast_channels::InboundKind::Delete { .. });
             let session = self.channels.receive(&thread.account, event).await.map_err(|_| Code::Unknown)?;
             if let Some(session) = session.filter(|_| is_unsend) {
-                Box::pin(remove_unsent_copies(self.shared, session)).await.map_err(|_| Code::Unknown)?;
+                Box::pin(remove_unsent_copies(self.state, session)).await.map_err(|_| Code::Unknown)?;
             }
         }
         Ok(())

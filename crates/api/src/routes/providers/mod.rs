@@ -32,9 +32,9 @@ pub(crate) fn webhook_routes() -> Router<Arc<ApiState>> {
 }
 
 /// Starts the channels of a node.
-pub fn start(shared: &Arc<ApiState>, router: Arc<dyn StaffRouter>, rows: Arc<dyn Rows>) -> Arc<Channels> {
-    shared.node_router.get_or_init(|| router.clone());
-    let file_host = Box::new(ChannelFiles(Arc::downgrade(shared)));
-    let create = || Channels::new(shared.runtime.clone(), (router, rows), shared.files.clone(), file_host);
-    shared.channels.get_or_init(create).clone()
+pub fn start(state: &Arc<ApiState>, router: Arc<dyn StaffRouter>, rows: Arc<dyn Rows>) -> Arc<Channels> {
+    state.node_router.get_or_init(|| router.clone());
+    let file_host = Box::new(ChannelFiles(Arc::downgrade(state)));
+    let create = || Channels::new(state.runtime.clone(), (router, rows), state.files.clone(), file_host);
+    state.channels.get_or_init(create).clone()
 }

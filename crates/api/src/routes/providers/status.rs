@@ -109,11 +109,11 @@ struct ChannelError {
 ///
 /// Staff see the channels of their units, and admins see all.
 #[utoipa::path(get, path = "/v1/channels", tag = "channels", responses((status = 200, body = ChannelList)))]
-async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<ChannelList>, Problem> {
-    let channels = shared.channels.get().ok_or(Code::NotFound)?;
-    let center = shared.center();
+async fn list_channels(state: SharedState, caller: Caller) -> Result<Json<ChannelList>, Problem> {
+    let channels = state.channels.get().ok_or(Code::NotFound)?;
+    let center = state.center();
     let rights = caller.rights();
-    let now = shared.runtime.now();
+    let now = state.runtime.now();
     let is_visible = |channel: &Channel| {
         let service = center.services.get(&channel.service);
         service.is_some_and(|service| rights.covers(Permission::SeeChannels, &service.unit, false))

@@ -37,21 +37,21 @@ static BODIES: Semaphore = Semaphore::const_new(64 << 20);
 static POSTS: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
 
 pub(super) async fn handle(
-    State(shared): State<Arc<ApiState>>,
+    State(state): State<Arc<ApiState>>,
     Path(name): Path<String>,
     request: Request,
 ) -> Result<Response, Problem> {
-    if shared.streams.is_isolated() {
+    if state.streams.is_isolated() {
         return Err(Code::Partitioned.into());
     }
-    let Some(channels) = shared.channels.get() else {
+    let Some(channels) = state.channels.get() else {
         // The provider must retry, whatever kept the edge from reaching a node.
-        return relay::forward(&shared, request).await.map_err(|_| Code::Unknown.into());
+        return relay::forward(&state, request).await.map_err(|_| Code::Unknown.into());
     };
-    let result = match channels.account(&shared.center(), &name) {
+    let result = match channels.account(&state.center(), &name) {
         Ok(account) => {
             let limit = account.provider.response_deadline.saturating_sub(DEADLINE_MARGIN);
-            let served = channels.timeout(limit, serve(&shared, channels, account, request)).await;
+            let served = channels.timeout(limit, serve(&state, channels, account, request)).await;
             served.unwrap_or_else(|| Err(Code::Unknown.into()))
         }
         Err(NoAccount::NotConfigured) => return Err(Code::NoChannel.into()),
@@ -68,7 +68,7 @@ pub(super) async fn handle(
 }
 
 async fn serve(
-    shared: &ApiState,
+    state: &ApiState,
     channels: &Channels,
     account: Arc<Account>,
     request: Request,
@@ -89,7 +89,7 @@ async fn serve(
         return Err(Problem::too_large("body", limit as u64));
     }
     let _slot = Slot::acquire(&account.name)?;
-    let post = Post { shared, channels, account, context, request };
+    let post = Post { state, channels, account, context, request };
     let reply = post.submit(batch.events).await?.unwrap_or(batch.response);
     Ok((reply.status, without_own(&reply.headers), Body::from(reply.body)).into_response())
 }

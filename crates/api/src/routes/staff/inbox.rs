@@ -149,7 +149,7 @@ enum InboxStatus {
         ("queue" = Option<String>, Query), ("contact_of" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed")))]
-async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+async fn list_inbox(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let view = params.choice("view", &VIEWS)?.unwrap_or(InboxView::Mine);
     let agent = params.text("agent").map(|name| AgentId(fold(name)));
     if agent.is_some() && matches!(view, InboxView::Waiting | InboxView::FollowUp) {
@@ -164,7 +164,7 @@ async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Resu
         Some(text) => caller.inbox_of_contact(SessionId::parse(text).ok_or_else(invalid)?, limit).await?,
         None => caller.inbox_page(view, (agent, queue), paging).await?,
     };
-    let entries = page.rows.iter().map(|row| entry(row, &caller, shared.runtime.now())).collect();
+    let entries = page.rows.iter().map(|row| entry(row, &caller, state.runtime.now())).collect();
     Ok(Json(InboxPage { entries, cursor: page.cursor.as_deref(), partial: page.is_partial }).into_response())
 }
 
@@ -183,12 +183,12 @@ async fn count_inbox(caller: Caller, params: Params) -> Result<Json<InboxCounts>
 #[utoipa::path(get, path = "/v1/inbox/{session}", tag = "inbox",
     responses((status = 200, body = InboxEntry), (status = 404, description = "no_session")))]
 async fn show_inbox_entry(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
     let row = caller.inbox_row(session).await?;
-    Ok(Json(entry(&row, &caller, shared.runtime.now())).into_response())
+    Ok(Json(entry(&row, &caller, state.runtime.now())).into_response())
 }
 
 fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {

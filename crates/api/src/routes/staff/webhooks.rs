@@ -53,7 +53,7 @@ struct WebhookReplayed {
 #[utoipa::path(post, path = "/v1/webhooks/{name}/replay", tag = "records", request_body = ReplayWebhook,
     responses((status = 200, body = WebhookReplayed), (status = 404, description = "no_webhook, no_session")))]
 async fn replay_webhook(
-    shared: SharedState,
+    state: SharedState,
 
     caller: Caller,
     Path(name): Path<String>,
@@ -61,8 +61,8 @@ async fn replay_webhook(
 ) -> Result<Json<WebhookReplayed>, Problem> {
     let invalid = || Problem::malformed("session", "`session` must be a session ID.");
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
-    let replayed = replay(&shared.center(), &caller, name, session, Seq(body.from.unwrap_or(1))).await;
-    shared.audit_access(&caller.event("webhook_replay").object(session), replayed.is_ok());
+    let replayed = replay(&state.center(), &caller, name, session, Seq(body.from.unwrap_or(1))).await;
+    state.audit_access(&caller.event("webhook_replay").object(session), replayed.is_ok());
     let Replayed { sent, next, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
     Ok(Json(WebhookReplayed { sent, next: next.map(|seq| seq.0), reason, code }))

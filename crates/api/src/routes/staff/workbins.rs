@@ -74,8 +74,8 @@ struct WorkbinItem<'a> {
     params(("agents" = Option<String>, Query,
         description = "`none` omits colleagues' personal workbins; see `GET /v1/colleagues`")),
     responses((status = 200, body = WorkbinList)))]
-async fn list_workbins(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let center = shared.center();
+async fn list_workbins(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let center = state.center();
     caller.rights().require(Permission::OpenWorkbins)?;
     let groups = center.workbins.iter().filter(|(_, workbin)| caller.may_open_group(&workbin.unit));
     let groups = groups.map(|(name, workbin)| WorkbinSummary {

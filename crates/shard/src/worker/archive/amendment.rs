@@ -99,13 +99,13 @@ impl Worker {
     }
 
     fn search_record(&mut self, mut amendment: Box<Amendment>) {
-        let shared = self.shared.clone();
+        let services = self.services.clone();
         let writes = self.writes.clone();
         let stamp = self.stamps.draw();
         self.wait(async move {
             // An archiver stores part 0 again, and the embedded store would let that replace a newer one.
             writes.finished(&JournalId::Session(amendment.session.id())).await;
-            let finding = amendment.search(&shared, stamp).await;
+            let finding = amendment.search(&services, stamp).await;
             Completion::Amendment(AmendmentStep::Searched(amendment, finding))
         });
     }
@@ -174,7 +174,7 @@ impl Worker {
     fn decide_late(&self, amendment: &Amendment) -> Result<(Vec<Event>, u32), RequestError> {
         let Amendment { session, request, .. } = amendment;
         let now = self.wall_clock().max(session.last_at());
-        let place = self.shared.centers.place(session.service(), false, now).ok_or(Rejection::Stopped)?;
+        let place = self.services.centers.place(session.service(), false, now).ok_or(Rejection::Stopped)?;
         let rules = self.rules(&place, self.clock_offset);
         let input = Input::Request(request.clone());
         let decide = || session.decide(&mut Presence::default(), &input, &rules, now);
@@ -190,18 +190,18 @@ impl Worker {
     }
 
     fn start_writes(&mut self, amendment: Amendment, writes: Writes, receipt: Receipt) {
-        let shared = self.shared.clone();
+        let services = self.services.clone();
         let session = amendment.session.id();
         let reply = amendment.reply;
         self.wait(async move {
-            let rows = &*shared.rows;
-            let runtime = &*shared.runtime;
+            let rows = &*services.rows;
+            let runtime = &*services.runtime;
             store(rows, runtime, writes.claim).await;
-            shared.fence_checks.confirm().await;
+            services.fence_checks.confirm().await;
             for part in writes.parts {
                 store(rows, runtime, vec![part]).await;
             }
-            shared.fence_checks.confirm().await;
+            services.fence_checks.confirm().await;
             store(rows, runtime, writes.listing).await;
             changes::announce(rows, runtime, writes.change).await;
             store(rows, runtime, writes.unlists).await;
@@ -213,19 +213,19 @@ impl Worker {
 
 impl Amendment {
     /// Reads what the decision needs. `stamp` is for a redacted part.
-    async fn search(&mut self, shared: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
+    async fn search(&mut self, services: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
         let Self { session, head, who, request, .. } = self;
         let duplicate = if let Act::Redact { redaction, .. } = &request.act {
             redaction.check(&who.by)?;
-            return redacted_parts(shared, session.id(), head, redaction, stamp).await;
+            return redacted_parts(services, session.id(), head, redaction, stamp).await;
         } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
-            channel::search_record(shared, (session, head.parts), (&request.id, event)).await?
+            channel::search_record(services, (session, head.parts), (&request.id, event)).await?
         } else {
-            recorded::original_result(shared, session, head.parts, who, request).await?
+            recorded::original_result(services, session, head.parts, who, request).await?
         };
         let service = Wanted::Service(session.service().to_owned(), session.config());
-        if duplicate.is_none() && shared.centers.unread_for(&service).is_some() {
-            shared.load_former(service).await.map_err(|_| RequestError::Unknown)?;
+        if duplicate.is_none() && services.centers.unread_for(&service).is_some() {
+            services.load_former(service).await.map_err(|_| RequestError::Unknown)?;
         }
         Ok(duplicate.map_or(Finding::New, Finding::Duplicate))
     }
@@ -274,7 +274,7 @@ impl Amendment {
 }
 
 async fn redacted_parts(
-    shared: &WorkerServices,
+    services: &WorkerServices,
     session: SessionId,
     head: &RecordHead,
     redaction: &MessageRedacted,
@@ -282,9 +282,9 @@ async fn redacted_parts(
 ) -> Result<Finding, RequestError> {
     let id = JournalId::Session(session);
     let redactions = Redactions::from(redaction.clone());
-    let part = rewritten_part(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
+    let part = rewritten_part(&*services.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
     let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Rejection::NoMessage)?;
-    let others = parts_without_html(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
+    let others = parts_without_html(&*services.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
     let mut parts = others.map_err(|_| RequestError::Unknown)?;
     parts.push(part);
     Ok(Finding::RedactedParts(parts))

@@ -124,8 +124,8 @@ impl Worker {
         let change = journal_change(&journal.id, (seq, ChangeState::Open), unit);
         journal.feed.next = NextRow::Writing { is_outdated: false };
         let id = journal.id.clone();
-        let rows = self.shared.rows.clone();
-        let runtime = self.shared.runtime.clone();
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
         self.wait(async move {
             let is_confirmed = changes::try_announce(&*rows, &*runtime, change).await;
             Completion::ChangeRow(id, is_confirmed.then_some(seq))
@@ -152,7 +152,7 @@ impl Worker {
 
     /// A time in the last fifth of `within`, so that the journals of a takeover do not all write at once.
     fn jittered(&self, within: u64) -> Time {
-        let jitter = self.shared.runtime.random() % u128::from(within / 5);
+        let jitter = self.services.runtime.random() % u128::from(within / 5);
         self.now().plus(within - u64::try_from(jitter).unwrap_or(0))
     }
 }

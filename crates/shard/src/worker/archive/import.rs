@@ -44,7 +44,7 @@ impl Worker {
             Ok(None) => return reply.send(Ok(RecordImported::Open)).unwrap_or_default(),
             Err(error) => return reply.send(Err(error)).unwrap_or_default(),
         };
-        let fence_checks = self.shared.fence_checks.clone();
+        let fence_checks = self.services.fence_checks.clone();
         self.wait(async move {
             let result = importer.run().await;
             fence_checks.confirm().await;
@@ -78,8 +78,8 @@ impl Worker {
         let stamp = self.stamps.draw();
         let listing = self.imported_listing(&request, stamp)?;
         journals.start_loading(&key);
-        let rows = self.shared.rows.clone();
-        let runtime = self.shared.runtime.clone();
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
         Ok(Some(Importer { rows, runtime, request, listing, stamp }))
     }
 
@@ -89,14 +89,14 @@ impl Worker {
         };
         let head = decode_head(*session, value).map_err(|_| RequestError::Unknown)?;
         let month = month(head.started);
-        let lists = index_names(&head, &self.shared.hasher);
+        let lists = index_names(&head, &self.services.hasher);
         let lists = lists.iter().map(|list| record::index(list, &month, head.started, id, 1));
         Ok(self
-            .shared
+            .services
             .list_writer
             .place(lists)
             .into_iter()
-            .chain(self.shared.first_month.row(head.started))
+            .chain(self.services.first_month.row(head.started))
             .chain(threads::list_imported(&head))
             .chain(workbins::follow_up_rows(&head, self.wall_clock()))
             .chain(workbins::Hint::writes((&[], false), &workbins::Hint::of(&head), self.wall_clock()))

@@ -94,7 +94,7 @@ impl Worker {
         for (agent, reservation) in session.unconfirmed_releases() {
             let release =
                 AgentInput::Errand { reservation, errand: ReservationCommand::Release, missed: false };
-            self.shared.local_shards.notify_agent(agent, ToAgent::Errand(session.id(), release));
+            self.services.local_shards.notify_agent(agent, ToAgent::Errand(session.id(), release));
         }
     }
 
@@ -109,7 +109,7 @@ impl Worker {
     ) {
         let key = Key::of(&id);
         // During a backup, a journal outlives its archiving and already has a wake-up for its deletion.
-        let is_paused = self.shared.status.get().active_pause(self.wall_clock()).is_some();
+        let is_paused = self.services.status.get().active_pause(self.wall_clock()).is_some();
         let remove = remove && (!is_paused || self.wakeups.contains_key(&key));
         if !remove {
             self.forget_wakeups(&id, None);
@@ -152,9 +152,9 @@ impl Worker {
     fn start_archiver(&mut self, id: JournalId, chain: Chain, last: Seq, record: Record, listing: Listing) {
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
-        let rows = self.shared.rows.clone();
-        let runtime = self.shared.runtime.clone();
-        let status = self.shared.status.clone();
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
+        let status = self.services.status.clone();
         let shard = self.shard;
         let archiver =
             Archiver { rows, runtime, status, shard, id: id.clone(), chain, last, record, listing, unlists };
@@ -262,7 +262,7 @@ impl Worker {
                 // Opening the new day writes its first event, from the reservations in the record.
                 _ => continue,
             };
-            let id = MessageId(format!("{:032x}", self.shared.runtime.random()));
+            let id = MessageId(format!("{:032x}", self.services.runtime.random()));
             self.deliver(journals, key.clone(), PendingInput::Agent(ToAgent::Act(id, act, Reply::Nobody)));
         }
     }
@@ -270,7 +270,7 @@ impl Worker {
     /// Replies to an agent's journal for an archived session, which holds no reservation and needs no update.
     pub(super) fn deny_archived(&self, agent: &AgentId, message: &FromAgent) {
         let Some((reservation, agent_reply)) = denial(message) else { return };
-        self.shared.local_shards.notify_agent(agent, ToAgent::Reply(reservation, agent_reply));
+        self.services.local_shards.notify_agent(agent, ToAgent::Reply(reservation, agent_reply));
     }
 }
 

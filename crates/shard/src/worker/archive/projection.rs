@@ -144,7 +144,7 @@ impl Worker {
     }
 
     fn list_names(&self, head: &Head) -> Vec<String> {
-        index_names(head, &self.shared.hasher)
+        index_names(head, &self.services.hasher)
     }
 
     /// The `known` failures are not listed again, because a replay may have removed them from their list.
@@ -161,8 +161,8 @@ impl Worker {
         rows.extend(lists.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
-        let mut rows = self.shared.list_writer.place(rows);
-        rows.extend(self.shared.first_month.row(head.started));
+        let mut rows = self.services.list_writer.place(rows);
+        rows.extend(self.services.first_month.row(head.started));
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
         rows
     }
@@ -190,15 +190,15 @@ impl Worker {
             journal.projection.upto = published;
             return;
         }
-        let permit = OptionFuture::from(is_due.then(|| self.shared.recovery.next()));
+        let permit = OptionFuture::from(is_due.then(|| self.services.recovery.next()));
         let mutations = self.head_rows(journal);
         if mutations.is_empty() {
             return;
         }
-        let rows = self.shared.rows.clone();
+        let rows = self.services.rows.clone();
         let key = journal.key();
         let writer = self.writes.begin(&journal.id);
-        let first_month = self.shared.first_month.clone();
+        let first_month = self.services.first_month.clone();
         self.wait(async move {
             let _held = (writer, permit.await);
             // A lost write is repeated at the next change, by the next owner, or when the session goes

@@ -24,7 +24,7 @@ impl Worker {
     pub(super) fn remember_absence(&mut self, journal: &OpenJournal) {
         if let Machine::Session(session, presence) = &journal.machine
             && self.absences.len() < ABSENCES_MAX
-            && let Some(place) = self.shared.centers.place(session.service(), false, self.wall_clock())
+            && let Some(place) = self.services.centers.place(session.service(), false, self.wall_clock())
             && let Some(deadline) =
                 session.absence_deadline(presence, &self.rules(&place, journal.clock_offset))
         {

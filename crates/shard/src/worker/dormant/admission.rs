@@ -50,7 +50,7 @@ impl Worker {
     fn request_wake_permit(&mut self) {
         if self.woken.has_backlog() && !self.woken.is_requesting {
             self.woken.is_requesting = true;
-            let recovery = self.shared.recovery.clone();
+            let recovery = self.services.recovery.clone();
             self.wait(async move { Completion::WakePermit(recovery.next_woken().await) });
         }
     }
@@ -68,7 +68,7 @@ impl Worker {
         } else if self.wakeups.contains_key(&key) {
             self.woken.permits.insert(key.clone(), permit);
             self.load(journals, key.clone(), Some(id), None);
-            let expiry = self.shared.runtime.sleep(PERMIT_FOR);
+            let expiry = self.services.runtime.sleep(PERMIT_FOR);
             self.wait(async move {
                 expiry.await;
                 Completion::WakePermitExpired(key)

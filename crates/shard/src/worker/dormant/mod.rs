@@ -78,7 +78,7 @@ impl Worker {
         mutations.extend(self.wake_rows(&journal.id, wake));
         mutations.extend(self.head_rows(journal));
         let key = journal.key();
-        let write = self.shared.rows.write(Batch { mutations });
+        let write = self.services.rows.write(Batch { mutations });
         self.wait(async move { Completion::Dormancy(key, DormancyStep::WakeupStored(wake, write.await)) });
     }
 
@@ -133,8 +133,8 @@ impl Worker {
         let places = self.listing.remove_all(&journal.id);
         let deletes = self.unlists(&journal.id, places);
         let key = journal.key();
-        let rows = self.shared.rows.clone();
-        let runtime = self.shared.runtime.clone();
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
         // Until the rows are deleted, it is unknown whether the journal is on the active list, so its inputs
         // wait.
         self.wait(async move {
@@ -151,7 +151,7 @@ impl Worker {
             self.timers.remove(&(at, key.clone()));
         }
         if let Key::Session(session) = key {
-            self.shared.overviews.sleeps((self.shard, self.epoch), *session);
+            self.services.overviews.sleeps((self.shard, self.epoch), *session);
         }
         let held = std::mem::take(&mut journal.held);
         // Dropping the journal updates the count of open journals before it is opened again.

@@ -13,10 +13,10 @@ use crate::worker::{Completion, Key, Worker};
 
 impl Worker {
     pub(crate) fn read_wakeups(&mut self) {
-        let rows = self.shared.rows.clone();
+        let rows = self.services.rows.clone();
         let shard = self.shard;
         let now = self.wall_clock();
-        let recovery = self.shared.recovery.clone();
+        let recovery = self.services.recovery.clone();
         let from = self.wakeups_from.clone();
         self.wait(async move {
             Completion::WakeupPage(match from {
@@ -169,7 +169,8 @@ mod tests {
         let fence_checks =
             FenceChecks::start(&runtime, rows, FenceKey { generation: 1, number: 1 }, CheckPace::default());
         let (_sender, inbox) = mpsc::channel(1);
-        let mut worker = Worker::new(WorkerServices { services, fence_checks }, 0, Epoch::new(1, 1), inbox);
+        let mut worker =
+            Worker::new(WorkerServices { node_services: services, fence_checks }, 0, Epoch::new(1, 1), inbox);
         let later = |worker: &Worker, millis| worker.now().plus(millis);
         let soon = later(&worker, 60_000);
         let late = later(&worker, 90_000);

@@ -73,14 +73,14 @@ impl Worker {
     fn send_action(&mut self, journal: &mut OpenJournal, proposal: Seq) {
         let Some(mut call) = self.action_call(journal) else { return };
         let is_forbidden = call.may_have_arrived && !call.request.action.effect.may_resend();
-        if is_forbidden || self.shared.status.get().is_held() {
+        if is_forbidden || self.services.status.get().is_held() {
             let outcome = if call.may_have_arrived { CallOutcome::MaybeSent } else { CallOutcome::NotSent };
             journal.action = ActionRun::finished(proposal, outcome, String::new());
             return;
         }
         journal.action = ActionRun::InFlight(proposal);
         let key = journal.key();
-        let (services, outside) = (self.shared.services.clone(), self.shared.outside.clone());
+        let (services, outside) = (self.services.node_services.clone(), self.services.outside.clone());
         let is_new_write = call.request.action.effect.is_write() && !call.may_have_arrived;
         let head = journal.session().filter(|_| is_new_write).map(Session::head);
         self.wait(async move {
@@ -103,15 +103,15 @@ impl Worker {
     /// `None` if the session's clock is about to end the action.
     fn action_call(&self, journal: &OpenJournal) -> Option<ActionCall> {
         let session = journal.session()?;
-        let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
+        let place = self.services.centers.place(session.service(), false, self.wall_clock())?;
         let request =
             session.action_request(&self.rules(&place, journal.clock_offset), self.time_of(journal))?;
         let id = format!("{}.action.{}", session.id(), request.proposal.0);
         Some(ActionCall {
-            id: self.shared.status.get().unique_id(&id, request.started_at),
+            id: self.services.status.get().unique_id(&id, request.started_at),
             session: session.id(),
             service: session.service().to_owned(),
-            center: self.shared.centers.current(),
+            center: self.services.centers.current(),
             request,
             may_have_arrived: !matches!(journal.action, ActionRun::Unsent),
         })

@@ -22,7 +22,7 @@ impl Worker {
         let Some(channel) = own.or(pending.media.details.get(email::CHANNEL)) else {
             return;
         };
-        let finished = self.shared.outside.download(Download {
+        let finished = self.services.outside.download(Download {
             session: session.id(),
             channel: channel.clone(),
             attachment,
@@ -31,7 +31,7 @@ impl Worker {
         });
         journal.downloads.push(attachment);
         let key = journal.key();
-        let runtime = self.shared.runtime.clone();
+        let runtime = self.services.runtime.clone();
         self.wait(async move {
             finished.await;
             // If the result was not recorded, the next download must not follow at once.

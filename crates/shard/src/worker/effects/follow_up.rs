@@ -35,10 +35,10 @@ impl Worker {
         let Some((previous, at)) = session.predecessor().zip(session.first_reply().and_then(if_new)) else {
             return;
         };
-        let services = self.shared.services.clone();
+        let services = self.services.node_services.clone();
         let is_recent = session.phase() == holdfast_conversation::session::Phase::Online;
         let reply = Reply { services, session: session.id(), previous, at, is_recent };
-        self.shared.runtime.spawn(Box::pin(async move {
+        self.services.runtime.spawn(Box::pin(async move {
             for attempt in 1..=ATTEMPTS {
                 if reply.resolve_thread().await.is_ok() {
                     return;

@@ -27,12 +27,12 @@ impl Worker {
         }
         journal.is_identifying = true;
         let Some(session) = journal.session() else { return };
-        let sent = self.shared.local_shards.identify(session.identify_request(&self.center));
+        let sent = self.services.local_shards.identify(session.identify_request(&self.center));
         let id = session.id();
         let key = journal.key();
-        let runtime = self.shared.runtime.clone();
-        let rows = self.shared.rows.clone();
-        let mutations = claims::list(&self.shared.hasher, id, &session.claims(&self.center));
+        let runtime = self.services.runtime.clone();
+        let rows = self.services.rows.clone();
+        let mutations = claims::list(&self.services.hasher, id, &session.claims(&self.center));
         self.wait(async move {
             let is_listed = mutations.is_empty() || rows.write(Batch { mutations }).await.is_ok();
             let result = match if is_listed {
@@ -59,7 +59,7 @@ impl Worker {
         let Some(journal) = journals.get_open(&key) else { return };
         journal.is_identifying = false;
         let Some(result) = result else { return self.effects(journal) };
-        let id = MessageId(format!("contact-{:032x}", self.shared.runtime.random()));
+        let id = MessageId(format!("contact-{:032x}", self.services.runtime.random()));
         self.deliver(journals, key, PendingInput::internal(Actor::System, id, Act::Identified(result)));
     }
 }

@@ -44,7 +44,7 @@ impl Worker {
     /// Resends unanswered effects, because they may have been lost with another shard's owner. Senders are
     /// waiting, so this skips idle conversations, and announces agents only to a new matchmaker.
     pub(super) fn resend_effects(&mut self, journals: &mut Journals) {
-        let moves = self.shared.local_shards.matchmaker_moves();
+        let moves = self.services.local_shards.matchmaker_moves();
         let is_same_matchmaker = std::mem::replace(&mut self.matchmaker_moves, moves) == moves;
         for journal in journals.all_open() {
             let has_alert = journal.sent.keys().any(|topic| matches!(topic, NoteTopic::Alert(..)));
@@ -65,8 +65,8 @@ impl Worker {
         }
         let at = (self.shard, self.epoch);
         match &journal.machine {
-            Machine::Session(session, _) => self.shared.overviews.session(at, session),
-            Machine::Agent(day, _) => self.shared.overviews.agent(at, day),
+            Machine::Session(session, _) => self.services.overviews.session(at, session),
+            Machine::Agent(day, _) => self.services.overviews.agent(at, day),
         }
     }
 
@@ -94,7 +94,7 @@ impl Worker {
                 Effect::Reservation { agent, reservation, errand, missed } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
                         let input = AgentInput::Errand { reservation, errand, missed };
-                        self.shared.local_shards.notify_agent(&agent, ToAgent::Errand(id, input));
+                        self.services.local_shards.notify_agent(&agent, ToAgent::Errand(id, input));
                     }
                 }
                 Effect::Invite { agent, invitation } => self.invite(journal, &agent, invitation),
@@ -151,14 +151,14 @@ impl Worker {
                         NoteTopic::Notify(session, message.reservation()),
                         NoteContent::ToSession(message.clone()),
                     ) {
-                        self.shared
+                        self.services
                             .local_shards
                             .notify_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
                 AgentEffect::Check { session, message } => {
                     if self.should_send_check(journal, NoteTopic::Check(session, message.reservation())) {
-                        self.shared
+                        self.services
                             .local_shards
                             .notify_session(session, ToSession::Agent(agent.clone(), message));
                     }

@@ -48,17 +48,17 @@ impl Worker {
             return;
         };
         let Machine::Session(session, _) = &journal.machine else { return };
-        if self.shared.status.get().is_held() {
+        if self.services.status.get().is_held() {
             // It may have been sent before the restore, or contain what is about to be erased again.
             log_failure(session, "a restore has not been released yet");
             self.wait(async move { Completion::Outbound(key, outbound, Answer::Timeout) });
             return;
         }
-        let rows = self.shared.rows.clone();
+        let rows = self.services.rows.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
-        let runtime = self.shared.runtime.clone();
-        let outside = self.shared.outside.clone();
+        let runtime = self.services.runtime.clone();
+        let outside = self.services.outside.clone();
         let builder = TranscriptBuilder::new(session, &request.what);
         let redactions = session.redactions();
         self.wait(async move {
@@ -79,7 +79,7 @@ impl Worker {
 
     fn request(&self, journal: &OpenJournal, outbound: OutboundId) -> Option<(Request, Place)> {
         let Machine::Session(session, _) = &journal.machine else { return None };
-        let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
+        let place = self.services.centers.place(session.service(), false, self.wall_clock())?;
         let rules = self.rules(&place, journal.clock_offset);
         let (what, within) = session.outbound_request(outbound, &rules, self.time_of(journal))?;
         let (party, seq) = match outbound {
@@ -88,7 +88,7 @@ impl Worker {
         };
         let request = Request {
             id: self
-                .shared
+                .services
                 .status
                 .get()
                 .unique_id(&format!("{}.{party}.{seq}", session.id()), session.last_at()),
@@ -105,7 +105,7 @@ impl Worker {
         let Some(session) = journal.session().filter(|session| session.outbound_name().is_some()) else {
             return;
         };
-        let Some(place) = self.shared.centers.place(session.service(), false, self.wall_clock()) else {
+        let Some(place) = self.services.centers.place(session.service(), false, self.wall_clock()) else {
             return;
         };
         if let Some(cause) =
@@ -151,7 +151,7 @@ impl Worker {
         {
             log_failure(session, &format!("invalid response: {rejection}"));
         }
-        let id = MessageId(format!("outside-{:032x}", self.shared.runtime.random()));
+        let id = MessageId(format!("outside-{:032x}", self.services.runtime.random()));
         self.deliver(journals, key, PendingInput::internal(Actor::System, id, act));
     }
 }

@@ -24,8 +24,8 @@ impl Worker {
     /// Runs for the events that follow `after`.
     pub(in crate::worker) fn pass_on_wait(&self, session: &Session, after: Seq) {
         if let Some((source, seq)) = session.lost_forward(after).filter(|_| self.center.level >= 7) {
-            let (services, forward) = (self.shared.services.clone(), session.id());
-            self.shared.runtime.spawn(Box::pin(async move {
+            let (services, forward) = (self.services.node_services.clone(), session.id());
+            self.services.runtime.spawn(Box::pin(async move {
                 if let Err(error) = report_lost_forward(&services, source, (forward, seq)).await {
                     tracing::debug!(session = %forward, %error, "a failed forward did not wake its source");
                 }
@@ -35,12 +35,12 @@ impl Worker {
             return;
         };
         let wait = ReturnedWait {
-            services: self.shared.services.clone(),
+            services: self.services.node_services.clone(),
             head: session.head(),
             since: entry.since,
             seq: entry.seq,
         };
-        self.shared.runtime.spawn(Box::pin(async move {
+        self.services.runtime.spawn(Box::pin(async move {
             if let Err(error) = wait.pass_on().await {
                 let session = wait.head.id;
                 tracing::debug!(%session, %error, "a wait stays in the follow-up list");

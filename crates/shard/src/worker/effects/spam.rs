@@ -19,8 +19,8 @@ impl Worker {
             return;
         }
         let (Some(origin), Some(at)) = (session.channel().cloned(), session.head().ended) else { return };
-        let services = self.shared.services.clone();
-        self.shared.runtime.spawn(Box::pin(async move {
+        let services = self.services.node_services.clone();
+        self.services.runtime.spawn(Box::pin(async move {
             let book = AddressBook::new(services.rows.clone(), services.hasher.clone());
             let mark = SpamMark { at, is_cleared: false };
             for attempt in 1..=ATTEMPTS {

@@ -32,9 +32,9 @@ pub(crate) struct Relisting {
 impl Worker {
     /// Reads the shard's active list after a takeover.
     pub(crate) fn read_list(&mut self, is_retry: bool) {
-        let delay = is_retry.then(|| self.shared.runtime.sleep(backoff(0)));
-        let rows = self.shared.rows.clone();
-        let recovery = self.shared.recovery.clone();
+        let delay = is_retry.then(|| self.services.runtime.sleep(backoff(0)));
+        let rows = self.services.rows.clone();
+        let recovery = self.services.recovery.clone();
         let shard = self.shard;
         self.wait(async move {
             OptionFuture::from(delay).await;
@@ -59,12 +59,12 @@ impl Worker {
         if active.unread > 0 {
             tracing::error!(shard = self.shard, "rows of the active list cannot be read");
         }
-        self.shared.takeover_log.read(self.shard, self.epoch, active.sessions());
+        self.services.takeover_log.read(self.shard, self.epoch, active.sessions());
         self.listing.found(active.mark, &active.rows, active.unread == 0);
         for (_, id) in active.rows {
             // A journal that a request opened in the meantime may already have a row of this epoch.
             self.confirm_listing(journals, &id);
-            self.to_open.push((id, self.shared.recovery.expect()));
+            self.to_open.push((id, self.services.recovery.expect()));
         }
         // The last is opened first: conversations, whose timers customers notice, from the newest.
         self.to_open.sort_by_key(|(id, _)| matches!(id, JournalId::Session(_)));
@@ -86,9 +86,9 @@ impl Worker {
             let (reply, recovered) = oneshot::channel();
             self.recovering.retain(|waiter| !waiter.is_closed());
             self.recovering.push(reply);
-            select(recovered, self.shared.runtime.sleep(FOLLOWERS_YIELD))
+            select(recovered, self.services.runtime.sleep(FOLLOWERS_YIELD))
         });
-        let recovery = self.shared.recovery.clone();
+        let recovery = self.services.recovery.clone();
         async move {
             OptionFuture::from(recovered).await;
             recovery.next().await
@@ -100,7 +100,7 @@ impl Worker {
     pub(crate) fn open_more(&mut self) {
         if !self.to_open.is_empty() && !self.admitting {
             self.admitting = true;
-            let permit = self.shared.recovery.next();
+            let permit = self.services.recovery.next();
             self.wait(async move { Completion::Admitted(permit.await) });
         }
         self.notify_recovered();
@@ -128,8 +128,8 @@ impl Worker {
     }
 
     pub(crate) fn read_earlier_day(&mut self, id: JournalId, is_retry: bool) {
-        let rows = self.shared.rows.clone();
-        let recovery = self.shared.recovery.clone();
+        let rows = self.services.rows.clone();
+        let recovery = self.services.recovery.clone();
         self.wait(async move {
             let _again = if is_retry { recovery.again().await } else { None };
             let read = history::journal(&*rows, id.clone(), Default::default()).await;
@@ -188,8 +188,8 @@ impl Worker {
             return;
         }
         let deletes = self.unlists(id, places);
-        let rows = self.shared.rows.clone();
-        let runtime = self.shared.runtime.clone();
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;
             Completion::Nothing
@@ -217,8 +217,8 @@ impl Worker {
     }
 
     fn relist(&mut self, relisting: Relisting) {
-        let write = self.shared.rows.write(relisting.batch.clone());
-        let pause = (relisting.tries > 0).then(|| self.shared.runtime.sleep(backoff(relisting.tries)));
+        let write = self.services.rows.write(relisting.batch.clone());
+        let pause = (relisting.tries > 0).then(|| self.services.runtime.sleep(backoff(relisting.tries)));
         self.wait(async move {
             OptionFuture::from(pause).await;
             let result = write.await;

@@ -70,8 +70,8 @@ impl Worker {
         }
         self.opening += 1;
         holdfast_store::metrics::shard().opened_total.inc();
-        let rows = self.shared.rows.clone();
-        let recovery = self.shared.recovery.clone();
+        let rows = self.services.rows.clone();
+        let recovery = self.services.recovery.clone();
         self.wait(async move {
             let reading = match archived {
                 Some(id) => Either::Left(reading::record_or_journal(&*rows, id)),
@@ -113,8 +113,8 @@ impl Worker {
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read a journal; retrying");
                 journals.reload(key.clone(), waiting);
-                let rows = self.shared.rows.clone();
-                let recovery = self.shared.recovery.clone();
+                let rows = self.services.rows.clone();
+                let recovery = self.services.recovery.clone();
                 self.opening += 1;
                 self.wait(async move {
                     let _again = recovery.again().await;
@@ -135,13 +135,13 @@ impl Worker {
             Machine::Agent(day, _) if !day.signed_in().is_empty() => Wanted::Agent(day.agent().clone()),
             Machine::Session(..) | Machine::Agent(..) => return None,
         };
-        self.shared.centers.unread_for(&wanted).map(|_| wanted)
+        self.services.centers.unread_for(&wanted).map(|_| wanted)
     }
 
     /// Reads earlier versions of the configuration, then the journal again.
     fn reopen_with(&mut self, wanted: Wanted, key: Key, listed: Option<JournalId>) {
-        let rows = self.shared.rows.clone();
-        let loading = self.shared.load_former(wanted);
+        let rows = self.services.rows.clone();
+        let loading = self.services.load_former(wanted);
         self.opening += 1;
         self.wait(async move {
             let read = match loading.await {

@@ -20,7 +20,7 @@ impl Worker {
             Ok(summary) if applies && summary.may_be_readdressed() => summary,
             other => return drop(reply.send(other)),
         };
-        let contacts = self.shared.contacts();
+        let contacts = self.services.contacts();
         self.wait(async move {
             let link = contacts.link(summary.head.id).await.map_err(|_| RequestError::Unknown);
             let _ = reply.send(link.map(|link| {

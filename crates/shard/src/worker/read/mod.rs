@@ -35,7 +35,7 @@ use super::{Completion, Worker, shed};
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
-        let center = self.shared.centers.current();
+        let center = self.services.centers.current();
         if !has_nothing_new_for(journal, &who, &query, &center) {
             if journal.window.published() == Seq(0) {
                 return self.query_unpublished(journal, who, query);
@@ -226,7 +226,7 @@ impl Worker {
         page: impl Future<Output = Result<EventPage, ReadError>> + Send + 'static,
         reply: oneshot::Sender<Result<EventPage, RequestError>>,
     ) {
-        let reads = self.shared.page_reads.clone();
+        let reads = self.services.page_reads.clone();
         self.wait(reads.in_turn(
             id,
             Box::pin(async move {
@@ -240,7 +240,7 @@ impl Worker {
 
     fn published(&self, journal: &OpenJournal) -> Published {
         Published {
-            rows: self.shared.rows.clone(),
+            rows: self.services.rows.clone(),
             id: journal.id.clone(),
             last: journal.readable(),
             storage: Storage::Journal(journal.chain.clone(), journal.redactions()),
@@ -316,11 +316,11 @@ impl Worker {
 
     /// Handles one input for an archived session.
     pub(super) fn serve_from_record(&mut self, session: Session, parts: u32, input: ToSession) {
-        let rows = self.shared.rows.clone();
+        let rows = self.services.rows.clone();
         let id = JournalId::Session(session.id());
         match input {
             ToSession::Query(who, query) => {
-                let reader = in_unit_reader(&session, &who, &self.shared.centers.current());
+                let reader = in_unit_reader(&session, &who, &self.services.centers.current());
                 match (query, reader) {
                     (query, Err(rejection)) => query.reject(rejection.into()),
                     (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Rejection::Stopped.into()))),

@@ -93,7 +93,7 @@ impl Worker {
         if journal.gauge.is_quarantined() {
             return Err(AgentRejection::Ended);
         }
-        let center = self.shared.centers.current();
+        let center = self.services.centers.current();
         let decided = catch_unwind(AssertUnwindSafe(|| day.decide(presence, input, &center, now)));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the agent state machine panicked on an input");

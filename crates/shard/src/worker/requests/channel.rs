@@ -69,7 +69,7 @@ impl Worker {
         if ranges.is_empty() || ids.own.is_some() {
             return self.decide_channel_event(journal, incoming, &ids);
         }
-        let rows = self.shared.rows.clone();
+        let rows = self.services.rows.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         let key = journal.key();
@@ -107,9 +107,9 @@ impl Worker {
         incoming: Incoming,
     ) {
         let Incoming { id, mut event, reply, by: _ } = incoming;
-        let shared = self.shared.clone();
+        let services = self.services.clone();
         self.wait(async move {
-            let found = search_record(&shared, (&session, parts), (&id, &mut event)).await;
+            let found = search_record(&services, (&session, parts), (&id, &mut event)).await;
             reply.give(found.and_then(|receipt| receipt.ok_or(Rejection::Stopped.into())));
             Completion::Nothing
         });
@@ -139,11 +139,11 @@ const fn duplicate(event: &Event) -> Receipt {
 /// Fills in what an event for an archived conversation refers to. Returns the original result of a duplicate, and
 /// `None` if the event is new and belongs here.
 pub(in crate::worker) async fn search_record(
-    shared: &WorkerServices,
+    services: &WorkerServices,
     (session, parts): (&Session, u32),
     (id, event): (&MessageId, &mut ChannelEvent),
 ) -> Result<Option<Receipt>, RequestError> {
-    let rows = &*shared.rows;
+    let rows = &*services.rows;
     let record = JournalId::Session(session.id());
     let mut ids = ChannelIds::of(session, id, event);
     ids.search_record(rows, &record, parts).await.map_err(|_| RequestError::Unknown)?;
@@ -159,7 +159,7 @@ pub(in crate::worker) async fn search_record(
         following = parts.last().map_or(0, |(index, _)| index);
     }
     resolve_references(session, event, &ids, following);
-    session.admit_channel_event(event, false, shared.runtime.now())?;
+    session.admit_channel_event(event, false, services.runtime.now())?;
     Ok(None)
 }
 

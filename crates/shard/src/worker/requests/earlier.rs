@@ -26,7 +26,7 @@ impl Worker {
         journal.held.push_front(PendingInput::Session(input));
         let last = Seq(journal.window.last().0 - journal.recent.len() as u64);
         let range = (Seq(last.0.saturating_sub(EARLIER_EVENTS as u64)), last);
-        let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
+        let (rows, id, chain) = (self.services.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (key, redactions) = (journal.key(), journal.redactions());
         self.wait(async move {
             let mut events: Vec<Arc<Event>> = Vec::new();

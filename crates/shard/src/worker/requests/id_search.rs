@@ -44,12 +44,12 @@ pub(in crate::worker) struct IdSearch {
 impl Worker {
     /// Whether the request can be a retry of the event only under masks that this node has not read.
     pub(super) fn needs_other_masks(&self, session: &Session, request: &ActRequest, event: &Event) -> bool {
-        idempotency::differs_under(request, event, &self.shared.centers.known_masks(session.service()))
+        idempotency::differs_under(request, event, &self.services.centers.known_masks(session.service()))
     }
 
     pub(super) fn search(&mut self, journal: &mut OpenJournal, (who, request, reply): Request, at: Location) {
         let Machine::Session(session, _) = &journal.machine else { return };
-        let services = self.shared.services.clone();
+        let services = self.services.node_services.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         let key = journal.key();

@@ -19,7 +19,7 @@ impl Worker {
         is_request: bool,
     ) -> Result<(), u32> {
         let required = events.map(E::level).max().unwrap_or(0);
-        if required <= self.shared.centers.current().level {
+        if required <= self.services.centers.current().level {
             return Ok(());
         }
         if !is_request {

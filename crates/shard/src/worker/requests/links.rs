@@ -36,7 +36,7 @@ impl Worker {
         let last = Seq(journal.window.last().0 - journal.recent.len() as u64);
         let recent = journal.recent.iter().filter_map(|recent| Self::event_at(journal, recent.seq));
         let recent: Vec<_> = recent.collect();
-        let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
+        let (rows, id, chain) = (self.services.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (key, redactions) = (journal.key(), journal.redactions());
         journal.searching = true;
         self.wait(async move {

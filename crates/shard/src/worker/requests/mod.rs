@@ -91,7 +91,7 @@ impl Worker {
         if !Self::is_claimed(journal) {
             return match input {
                 PendingInput::Session(ToSession::Query(who, query)) => {
-                    !super::read::has_nothing_new_for(journal, who, query, &self.shared.centers.current())
+                    !super::read::has_nothing_new_for(journal, who, query, &self.services.centers.current())
                 }
                 // New events may be pipelined behind the claim (rule 7), and every response waits for it. A
                 // sender that is ahead of the adopted events must wait.
@@ -147,7 +147,7 @@ impl Worker {
         }
         request.act.trim_page(|created| {
             let place =
-                self.shared.centers.place(created.unwrap_or(session.service()), false, self.wall_clock());
+                self.services.centers.place(created.unwrap_or(session.service()), false, self.wall_clock());
             place.is_some_and(|place| place.service().track_page)
         });
         if self.needs_link_check(session, &request) {
@@ -207,7 +207,7 @@ impl Worker {
             Some(event) => {
                 let unread = event.seq.0 + 1 + events.len() as u64;
                 let later = events.chain((unread..).map_while(|seq| Self::event_at(journal, Seq(seq))));
-                let masks = self.shared.centers.known_masks(session.service());
+                let masks = self.services.centers.known_masks(session.service());
                 let result = idempotency::result(&request, &event, later, &masks).map_err(RequestError::from);
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
@@ -223,7 +223,7 @@ impl Worker {
 
     /// A full store accepts nothing new, but duplicates still get their result.
     pub(super) fn has_space(&self) -> Result<(), RequestError> {
-        match self.shared.rows.admits() {
+        match self.services.rows.admits() {
             None => Ok(()),
             Some(WriteRejection::Full) => Err(RequestError::Full),
             Some(WriteRejection::Busy) => Err(shed("store")),
@@ -251,7 +251,7 @@ impl Worker {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
         if let Some(init) = request.act.session_init_mut() {
-            init.config = self.shared.centers.current().version;
+            init.config = self.services.centers.current().version;
         }
         if let Act::Pull(Pull { reservation: Some(reservation), .. }) = &mut request.act {
             reservation.deadline = reservation.deadline.moved(journal.clock_offset - self.clock_offset);
@@ -303,7 +303,7 @@ impl Worker {
         let by = self.clock_offset - journal.clock_offset;
         if let Machine::Session(session, presence) = &mut journal.machine
             && by > limits::CLOCK_NEAR.cast_signed()
-            && let Some(place) = self.shared.centers.place(session.service(), false, self.wall_clock())
+            && let Some(place) = self.services.centers.place(session.service(), false, self.wall_clock())
             && session.is_at_ease(&self.rules(&place, journal.clock_offset))
         {
             presence.moved(by);
@@ -327,10 +327,10 @@ impl Worker {
         };
         let begins = session.phase() == Phase::NotCreated;
         let service = init.filter(|_| begins).map_or(session.service(), |init| &init.service).to_owned();
-        let Some(place) = self.shared.centers.place(&service, begins, self.wall_clock()) else {
+        let Some(place) = self.services.centers.place(&service, begins, self.wall_clock()) else {
             return Err(Rejection::Malformed { field: "service", wants: "names an unknown service" }.into());
         };
-        let queues = SessionQueues(&self.shared.queue_stats, &journal.registrations);
+        let queues = SessionQueues(&self.services.queue_stats, &journal.registrations);
         let rules = DecisionContext { queues: &queues, ..self.rules(&place, journal.clock_offset) };
         let recent = journal.recent.iter().rev().filter_map(|recent| match &recent.item {
             Item::Session(event) => Some(&**event),

@@ -20,9 +20,9 @@ impl Worker {
         parts: u32,
         (who, request, reply): Request,
     ) {
-        let shared = self.shared.clone();
+        let services = self.services.clone();
         self.wait(async move {
-            let found = original_result(&shared, &session, parts, &who, &request).await;
+            let found = original_result(&services, &session, parts, &who, &request).await;
             reply.give(found.and_then(|receipt| {
                 receipt.ok_or_else(|| session.rejection_after_close(&request.act).into())
             }));
@@ -33,13 +33,13 @@ impl Worker {
 
 /// The result of the request's first attempt; `None` if the record has no event with its id.
 pub(in crate::worker) async fn original_result(
-    shared: &WorkerServices,
+    services: &WorkerServices,
     session: &Session,
     parts: u32,
     who: &Principal,
     request: &ActRequest,
 ) -> Result<Option<Receipt>, RequestError> {
-    let rows = &*shared.rows;
+    let rows = &*services.rows;
     let id = JournalId::Session(session.id());
     let authors = authors(session, &who.by, &request.by);
     let wanted = reading::Wanted { ask: request, authors: &authors };
@@ -48,6 +48,6 @@ pub(in crate::worker) async fn original_result(
     let range = (event.seq, session.seq());
     let later = reading::recorded(rows, &id, parts, range, idempotency::LATER_EVENTS).await;
     let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
-    let masks = masks_for_retry(shared, session.service(), session.config(), request, &event).await?;
+    let masks = masks_for_retry(services, session.service(), session.config(), request, &event).await?;
     Ok(Some(idempotency::result(request, &event, later, &masks)?))
 }

@@ -43,7 +43,7 @@ impl Write for Unsent {
 }
 
 pub(super) struct Archive<'a> {
-    shared: &'a ApiState,
+    state: &'a ApiState,
     /// `None` while another thread compresses.
     zip: Option<Box<Zip>>,
     unsent: Unsent,
@@ -52,10 +52,10 @@ pub(super) struct Archive<'a> {
 }
 
 impl<'a> Archive<'a> {
-    pub(super) fn new(shared: &'a ApiState, sender: BodySender) -> Self {
+    pub(super) fn new(state: &'a ApiState, sender: BodySender) -> Self {
         let unsent = Unsent::default();
         let zip = Some(Box::new(ZipWriter::new_stream(unsent.clone())));
-        Self { shared, zip, unsent, sender, modified: zip_time(shared.runtime.now()).unwrap_or_default() }
+        Self { state, zip, unsent, sender, modified: zip_time(state.runtime.now()).unwrap_or_default() }
     }
 
     /// Starts a file with these bytes.
@@ -80,7 +80,7 @@ impl<'a> Archive<'a> {
     /// Sends the directory, without which the archive cannot be opened.
     pub(super) async fn finish(mut self) -> Result<(), Problem> {
         let zip = self.zip.take().ok_or(Code::Internal)?;
-        self.shared.blocking(move || zip.finish().map(drop)).await?.map_err(internal)?;
+        self.state.blocking(move || zip.finish().map(drop)).await?.map_err(internal)?;
         self.sender.finish(&self.unsent.take()).await.then_some(()).ok_or_else(disconnected)
     }
 
@@ -89,8 +89,7 @@ impl<'a> Archive<'a> {
         write: impl FnOnce(&mut Zip) -> ZipResult<()> + Send + 'static,
     ) -> Result<(), Problem> {
         let mut zip = self.zip.take().ok_or(Code::Internal)?;
-        self.zip =
-            Some(self.shared.blocking(move || write(&mut zip).map(|()| zip)).await?.map_err(internal)?);
+        self.zip = Some(self.state.blocking(move || write(&mut zip).map(|()| zip)).await?.map_err(internal)?);
         self.sender.send(&self.unsent.take()).await.then_some(()).ok_or_else(disconnected)
     }
 }

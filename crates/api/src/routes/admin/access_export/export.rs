@@ -27,7 +27,7 @@ use crate::routes::admin::unavailable;
 type Result<T = ()> = std::result::Result<T, Problem>;
 
 pub(super) struct Export {
-    pub shared: Arc<ApiState>,
+    pub state: Arc<ApiState>,
     pub router: Arc<dyn StaffRouter>,
     /// `None` if the request names a conversation.
     pub contact: Option<Contact>,
@@ -48,8 +48,8 @@ struct Index {
 
 impl Export {
     pub(super) async fn write(&self, sender: BodySender) -> Result {
-        let mut archive = Archive::new(&self.shared, sender);
-        let now = self.shared.runtime.now();
+        let mut archive = Archive::new(&self.state, sender);
+        let now = self.state.runtime.now();
         let page = html::page("Your data") + &html::paragraph(&format!("Exported on {}.", html::time(now)));
         let mut index = Index { page, conversations: Vec::new() };
         if let Some(contact) = &self.contact {
@@ -91,7 +91,7 @@ impl Export {
         mut render: impl FnMut(&Item) -> String + Send,
     ) -> Result {
         // A profile also names the units that are no longer configured.
-        let mut units: Vec<String> = self.shared.center().units.keys().cloned().collect();
+        let mut units: Vec<String> = self.state.center().units.keys().cloned().collect();
         units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
         let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: true };
         let reader = self.router.contacts();
@@ -207,7 +207,7 @@ impl Export {
                 included.map(|event| render(&transcript, event)).collect()
             };
             let mut text = String::new();
-            for rendered in self.shared.blocking(work).await?.map_err(internal)? {
+            for rendered in self.state.blocking(work).await?.map_err(internal)? {
                 text.extend([std::mem::replace(&mut before, separator), &rendered]);
             }
             archive.append(text).await?;
@@ -223,7 +223,7 @@ impl Export {
         copy: FileCopy,
         file: &UploadedFile,
     ) -> Result<bool> {
-        let Some(files) = &self.shared.files else { return Ok(false) };
+        let Some(files) = &self.state.files else { return Ok(false) };
         if !files.is_available(copy).await? {
             return Ok(false);
         }

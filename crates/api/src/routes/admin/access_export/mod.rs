@@ -66,13 +66,13 @@ struct NewAccessExport {
         (status = 404, description = "no_contact or no_session"),
         (status = 409, description = "backfill_running")))]
 async fn create_access_export(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     LargeBody(body): LargeBody<NewAccessExport, BODY_BYTES>,
 ) -> Result<Response, Problem> {
     let NewAccessExport { contact_id, session, exclude, internal } = body;
-    let permit = EXPORTS.admit(&*shared.runtime).await?;
+    let permit = EXPORTS.admit(&*state.runtime).await?;
     let request = NewErasure { contact_id, session, exclude, ..NewErasure::default() };
     let (preview, forwards) = privacy(&*router.0).preview_with_forwards(&request).await?;
     let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
@@ -89,8 +89,7 @@ async fn create_access_export(
     let detail = format!("{} conversations, {scope} internal data", sessions.len());
     let event = caller.event("access_export").object(subject).detail(detail);
     let excluded = request.exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
-    let export =
-        Export { shared: shared.0, router: router.0, contact, sessions, forwards, excluded, internal };
+    let export = Export { state: state.0, router: router.0, contact, sessions, forwards, excluded, internal };
     let body = start(export, event, permit).await?;
     let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
     Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)
@@ -118,12 +117,12 @@ async fn profile(
 
 /// Stores the `requested` entry, and writes the archive in a task that then records the outcome.
 async fn start(export: Export, event: Event, permit: Turn) -> Result<Body, Problem> {
-    let runtime = export.shared.runtime.clone();
+    let runtime = export.state.runtime.clone();
     let (sender, body) = BodySender::channel(runtime.clone());
     let (started, has_started) = oneshot::channel();
     runtime.spawn(Box::pin(async move {
         let _permit = permit;
-        let change = match export.shared.begin_change(event).await {
+        let change = match export.state.begin_change(event).await {
             Ok(change) => change,
             Err(problem) => return drop(started.send(Err(problem))),
         };

@@ -125,7 +125,7 @@ impl From<Entry> for AuditEntry {
     responses((status = 200, content((AuditPage = "application/json"), (String = "text/csv")),
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page")))))]
 async fn read_audit_log(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
@@ -140,7 +140,7 @@ async fn read_audit_log(
     let limit = limit.unwrap_or(if is_whole { MAX_ENTRIES } else { DEFAULT_ENTRIES });
     let rows = router.journals().rows();
     let first = async {
-        if let Some(log) = shared.audit_log.get() {
+        if let Some(log) = state.audit_log.get() {
             // Only makes this node's latest entries visible sooner. The writer retries, and logs a failure.
             let _ = log.flush().await;
         }
@@ -152,7 +152,7 @@ async fn read_audit_log(
         let cursor = next.map(|next| next.to_string());
         return Ok(Json(AuditPage { entries, cursor }).into_response());
     }
-    let Page { entries, next } = shared.audit_change(caller.event("audit_export"), first).await?;
+    let Page { entries, next } = state.audit_change(caller.event("audit_export"), first).await?;
     let start =
         [bom, &lines([COLUMNS.map(String::from)], separator), &lines(cells(entries), separator)].concat();
     Ok(match next {

@@ -101,7 +101,7 @@ struct Examined {
     responses((status = 200, body = RuleBacktestPage),
         (status = 422, description = "invalid_config")))]
 async fn backtest_rules(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     LargeBody(body): LargeBody<RuleBacktestRequest, BODY_BYTES>,
@@ -112,21 +112,20 @@ async fn backtest_rules(
     if to <= from {
         return Err(Problem::malformed("to", "`to` must be later than `from`.").into());
     }
-    let latest = shared.runtime.now().plus(AHEAD);
+    let latest = state.runtime.now().plus(AHEAD);
     let walk = match &cursor {
         Some(cursor) => parse_cursor(cursor, latest.plus(AHEAD))?,
         None => ListWalk::between(List::Records, from, to.min(latest).moved(-1)),
     };
-    let version =
-        tested_version(Versions { shared: &shared, router: router.as_ref() }, center, edits).await?;
+    let version = tested_version(Versions { state: &state, router: router.as_ref() }, center, edits).await?;
     let event = caller.event("rules_backtest").detail(format!("{} to {}", Moment(from), Moment(to)));
     let source = router.journals();
-    let page = read_page(&shared, &*source, &version, walk, (from, to.min(latest)));
+    let page = read_page(&state, &*source, &version, walk, (from, to.min(latest)));
     if cursor.is_none() {
-        return Ok(Json(shared.audit_change(event, page).await?));
+        return Ok(Json(state.audit_change(event, page).await?));
     }
     // A client can make up a cursor, so later pages leave a trace too.
-    shared.audit_hourly(&event, Outcome::Done);
+    state.audit_hourly(&event, Outcome::Done);
     Ok(Json(page.await?))
 }
 
@@ -158,7 +157,7 @@ async fn tested_version(
     if edits.is_empty() {
         return Ok(base);
     }
-    hash_passwords(versions.shared, &mut edits, true).await?;
+    hash_passwords(versions.state, &mut edits, true).await?;
     // The caller matters only for a warning about their own access.
     let review =
         versions.run(move || Proposal::Edits(edits).review(&base, &Caller::Key(String::new()))).await?;
@@ -167,7 +166,7 @@ async fn tested_version(
 }
 
 async fn read_page(
-    shared: &ApiState,
+    state: &ApiState,
     source: &dyn JournalSource,
     version: &Arc<Snapshot>,
     mut walk: ListWalk,
@@ -179,10 +178,10 @@ async fn read_page(
     }
     let mut conversations = 0;
     let rows = source.rows();
-    let deadline = shared.runtime.now().plus(PAGE_TIME);
+    let deadline = state.runtime.now().plus(PAGE_TIME);
     for _ in 0..PAGE_BATCHES {
         let listed = walk.next(&*rows, BATCH).await.map_err(unavailable)?;
-        let reads: Vec<_> = listed.into_iter().map(|entry| examine(shared, source, version, entry)).collect();
+        let reads: Vec<_> = listed.into_iter().map(|entry| examine(state, source, version, entry)).collect();
         let mut reads = stream::iter(reads).buffered(CONCURRENT);
         while let Some(read) = reads.next().await {
             let Some(examined) = read? else { continue };
@@ -191,7 +190,7 @@ async fn read_page(
                 rules[*position].add(&examined);
             }
         }
-        if walk.is_finished() || shared.runtime.now() >= deadline {
+        if walk.is_finished() || state.runtime.now() >= deadline {
             break;
         }
     }
@@ -212,7 +211,7 @@ impl RuleBacktestCount {
 
 /// `None` if the conversation was erased or is damaged.
 async fn examine(
-    shared: &ApiState,
+    state: &ApiState,
     source: &dyn JournalSource,
     version: &Arc<Snapshot>,
     listed: Listed,
@@ -231,7 +230,7 @@ async fn examine(
             page.iter().for_each(|event| replay.apply(version.center(), event));
             replay
         };
-        replay = shared.blocking(apply).await?;
+        replay = state.blocking(apply).await?;
     }
     Ok(Some(Examined { id, replay, is_answered: scan.state.first_reply().is_some() }))
 }

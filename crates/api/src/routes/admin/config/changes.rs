@@ -98,7 +98,7 @@ struct ConfigEdits {
     responses((status = 200, body = Outcome), (status = 409, description = "config_read_only"),
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn change_config(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
@@ -106,7 +106,7 @@ async fn change_config(
 ) -> Result<Json<Outcome>, ConfigError> {
     check_count("edits", body.edits.len())?;
     let submission = base.submission(key, VersionSource::Console, Proposal::Edits(body.edits), body.note);
-    submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
+    submit(&state, router.as_ref(), &caller, submission).await.map(Json)
 }
 
 /// An earlier version.
@@ -127,18 +127,18 @@ struct EarlierConfig {
     responses((status = 200, body = Outcome), (status = 409, description = "config_read_only"),
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn roll_back_config(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(EarlierConfig { version, note }): LargeBody<EarlierConfig, SMALL_BODY_BYTES>,
 ) -> Result<Json<Outcome>, ConfigError> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let proposal = Proposal::Rollback(versions.get(version).await?);
     let note = if note.is_empty() { format!("Roll back to version {version}") } else { note };
     let submission = base.submission(key, VersionSource::Rollback, proposal, note);
-    submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
+    submit(&state, router.as_ref(), &caller, submission).await.map(Json)
 }
 
 /// Undo the changes of one version, and keep later ones
@@ -150,18 +150,18 @@ async fn roll_back_config(
     responses((status = 200, body = Outcome), (status = 409, description = "config_read_only"),
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn undo_config(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(EarlierConfig { version, note }): LargeBody<EarlierConfig, SMALL_BODY_BYTES>,
 ) -> Result<Json<Outcome>, ConfigError> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let proposal = Proposal::Undo([versions.get(version - 1).await?, versions.get(version).await?]);
     let note = if note.is_empty() { format!("Undo version {version}") } else { note };
     let submission = base.submission(key, VersionSource::Rollback, proposal, note);
-    submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
+    submit(&state, router.as_ref(), &caller, submission).await.map(Json)
 }
 
 /// Restore the console changes that a version overwrote
@@ -172,20 +172,20 @@ async fn undo_config(
     responses((status = 200, body = Outcome), (status = 409, description = "config_read_only"),
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn reapply_config(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(EarlierConfig { version, note }): LargeBody<EarlierConfig, SMALL_BODY_BYTES>,
 ) -> Result<Json<Outcome>, ConfigError> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let info = versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let (_, overwrite) = versions.overwrite(&info).await?.ok_or_else(|| {
         Problem::malformed("version", "`version` must be an applied file that followed console versions")
     })?;
     let note = if note.is_empty() { format!("Restore what version {version} overwrote") } else { note };
     let submission = base.submission(key, VersionSource::Reapply, Proposal::Reapply(overwrite), note);
-    submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
+    submit(&state, router.as_ref(), &caller, submission).await.map(Json)
 }
 
 /// Agents who need a new password.
@@ -224,7 +224,7 @@ struct ResetPassword {
     responses((status = 200, body = PasswordResetOutcome), (status = 409, description = "config_read_only"),
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn reset_passwords(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
@@ -246,11 +246,11 @@ async fn reset_passwords(
             ResetPassword { name, password },
         )
     };
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let (edits, passwords): (Vec<_>, Vec<_>) =
         versions.run(move || agents.into_iter().map(reset).unzip()).await?;
     let submission = base.submission(key, VersionSource::Console, Proposal::Edits(edits), note);
-    let outcome = submit(&shared, router.as_ref(), &caller, submission).await?;
+    let outcome = submit(&state, router.as_ref(), &caller, submission).await?;
     Ok(Json(PasswordResetOutcome {
         passwords: if outcome.applied { passwords } else { Vec::new() },
         outcome,
@@ -270,8 +270,8 @@ struct GeneratedKey {
 ///
 /// Nothing is stored. The key works once its hash is in the configuration.
 #[utoipa::path(post, path = "/v1/admin/keys/generate", tag = "admin", responses((status = 200, body = GeneratedKey)))]
-async fn generate_key(shared: SharedState) -> Json<GeneratedKey> {
-    let key = format!("hk_{:032x}{:032x}", shared.runtime.random(), shared.runtime.random());
+async fn generate_key(state: SharedState) -> Json<GeneratedKey> {
+    let key = format!("hk_{:032x}{:032x}", state.runtime.random(), state.runtime.random());
     Json(GeneratedKey { key_sha256: text_hash(&key), key })
 }
 
@@ -292,11 +292,11 @@ pub struct RetentionEstimates {
     request_body(content = inline(Binary), content_type = "application/toml"),
     responses((status = 200, body = RetentionEstimates), (status = 422, description = "invalid_config")))]
 async fn estimate_retention(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     RawBody(body): RawBody<CENTER_BYTES>,
 ) -> Result<Json<RetentionEstimates>, Problem> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let parse = move || Snapshot::parse(&encoding::text(&body).map_err(|error| error.line)?);
     let new = versions.run(parse).await?.map_err(|line| {
         let detail = format!("Line {line} is invalid; `holdfast config check` describes the error.");

@@ -43,18 +43,18 @@ struct ConfigOverview {
 /// Get the active version and the size of each section
 #[utoipa::path(get, path = "/v1/admin/config", tag = "admin", responses((status = 200, body = ConfigOverview)))]
 async fn get_config_overview(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<Json<ConfigOverview>, Problem> {
-    let (version, snapshot) = Versions { shared: &shared, router: router.as_ref() }.active().await?;
+    let (version, snapshot) = Versions { state: &state, router: router.as_ref() }.active().await?;
     let center = router.center();
     Ok(Json(ConfigOverview {
         version,
         level: center.level,
-        mode: RouteState::of(&shared).console.mode(),
-        public_url: public_url(&shared, &uri, &headers),
+        mode: RouteState::of(&state).console.mode(),
+        public_url: public_url(&state, &uri, &headers),
         sections: snapshot.sections(),
     }))
 }
@@ -85,7 +85,7 @@ struct ConfigEntryPage {
     params(("q" = Option<String>, Query), ("cursor" = Option<String>, Query), ("limit" = Option<usize>, Query)),
     responses((status = 200, body = ConfigEntryPage), (status = 404, description = "not_found")))]
 async fn list_config_entries(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     Path(section): Path<String>,
     params: Params,
@@ -96,7 +96,7 @@ async fn list_config_entries(
     }
     let cursor = params.text("cursor").map(str::to_owned);
     let limit = params.number("limit")?.unwrap_or(PAGE_ENTRIES).clamp(1, PAGE_ENTRIES);
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let (version, snapshot) = versions.active().await?;
     let page = versions.run(move || snapshot.search(&section, &query, cursor.as_deref(), limit)).await?;
     let unknown = || Problem::field(Code::NotFound, "section", "The configuration has no such section.");
@@ -115,11 +115,11 @@ struct ActiveConfigEntry {
 #[utoipa::path(get, path = "/v1/admin/config/{section}/{name}", tag = "admin",
     responses((status = 200, body = ActiveConfigEntry), (status = 404, description = "not_found")))]
 async fn get_config_entry(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     Path((section, name)): Path<(String, String)>,
 ) -> Result<Json<ActiveConfigEntry>, Problem> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let (version, snapshot) = versions.active().await?;
     let entry = versions.run(move || snapshot.entry(&section, &name)).await?;
     let unknown = || Problem::field(Code::NotFound, "name", "The configuration has no such entry.");

@@ -40,12 +40,12 @@ struct FlowConversion {
 #[utoipa::path(post, path = "/v1/admin/flows/{name}/convert", tag = "admin", request_body = FlowConversion,
     responses((status = 200, body = FlowText), (status = 422, description = "invalid_config")))]
 async fn convert_flow(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     Path(name): Path<String>,
     LargeBody(body): LargeBody<FlowConversion, CENTER_BYTES>,
 ) -> Result<Json<FlowText>, ConfigError> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let merged = versions.run(move || FlowText::merge(&name, &body.toml, body.steps.as_ref())).await?;
     merged.map(Json).map_err(|error| ConfigError::Invalid { errors: vec![error] })
 }
@@ -69,7 +69,7 @@ struct FlowTrialRequest {
     responses((status = 200, body = FlowTrial), (status = 404, description = "not_found"),
         (status = 422, description = "invalid_config")))]
 async fn try_flow(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     Path(name): Path<String>,
     LargeBody(body): LargeBody<FlowTrialRequest, CENTER_BYTES>,
@@ -80,8 +80,8 @@ async fn try_flow(
         let detail = format!("A trial must have at most {ACTIONS_MAX} actions.");
         return Err(Problem::field(Code::Malformed, "actions", detail).into());
     }
-    hash_passwords(&shared, &mut edits, true).await?;
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    hash_passwords(&state, &mut edits, true).await?;
+    let versions = Versions { state: &state, router: router.as_ref() };
     let (_, active) = versions.active().await?;
     let play = versions.run(move || {
         // The caller matters only for a warning about their own access.

@@ -74,12 +74,12 @@ struct ConfigVersions {
     params(("cursor" = Option<String>, Query), ("limit" = Option<usize>, Query)),
     responses((status = 200, body = ConfigVersions)))]
 async fn list_config_versions(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     params: Params,
 ) -> Result<Json<ConfigVersions>, Problem> {
     let limit = params.number("limit")?.unwrap_or(PAGE_VERSIONS).clamp(1, PAGE_VERSIONS);
-    let version = Versions { shared: &shared, router: router.as_ref() }.newest().await;
+    let version = Versions { state: &state, router: router.as_ref() }.newest().await;
     let page = router.center_history(params.number("cursor")?.unwrap_or(version + 1), limit).await?;
     let cursor = page.last().filter(|last| last.version > 1).map(|last| last.version.to_string());
     Ok(Json(ConfigVersions { version, versions: page.iter().map(Into::into).collect(), cursor }))
@@ -112,11 +112,11 @@ struct OverwrittenChanges {
 #[utoipa::path(get, path = "/v1/admin/config/versions/{version}", tag = "admin", params(("version" = u64, Path)),
     responses((status = 200, body = ConfigVersionDetail), (status = 404, description = "not_found")))]
 async fn get_config_changes(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     Path(number): Path<String>,
 ) -> Result<Json<ConfigVersionDetail>, Problem> {
-    let versions = Versions { shared: &shared, router: router.as_ref() };
+    let versions = Versions { state: &state, router: router.as_ref() };
     let version = number.parse().map_err(|_| Problem::malformed("version", "`version` must be a number"))?;
     let info = versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let old = versions.get(version - 1).await?;

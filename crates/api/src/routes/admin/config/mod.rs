@@ -120,14 +120,14 @@ impl Console {
 
 /// Middleware of the staff listener that hides the console and the admin API when they are off.
 pub async fn hide_if_off(
-    State(shared): SharedState,
+    State(state): SharedState,
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
     let path = request.uri().path();
     let is_page =
         path.strip_prefix("/admin").is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '.']));
-    if RouteState::of(&shared).console.mode() == ConsoleMode::Off && (is_page || super::contains(path)) {
+    if RouteState::of(&state).console.mode() == ConsoleMode::Off && (is_page || super::contains(path)) {
         return Err(Code::NotFound.into());
     }
     Ok(next.run(request).await)
@@ -136,7 +136,7 @@ pub async fn hide_if_off(
 /// The stored versions, as a request reaches them.
 #[derive(Clone, Copy)]
 struct Versions<'a> {
-    shared: &'a ApiState,
+    state: &'a ApiState,
     router: &'a dyn StaffRouter,
 }
 
@@ -154,7 +154,7 @@ impl Versions<'_> {
 
     /// Version 0 is the empty configuration.
     async fn get(self, version: u64) -> Result<Arc<Snapshot>, Problem> {
-        let (console, key) = (&RouteState::of(self.shared).console, (version, self.router.center().level));
+        let (console, key) = (&RouteState::of(self.state).console, (version, self.router.center().level));
         if let Some(snapshot) = console.cached(key) {
             return Ok(snapshot);
         }
@@ -176,14 +176,14 @@ impl Versions<'_> {
     }
 
     fn cache(self, key: CacheKey, snapshot: Arc<Snapshot>) {
-        if let Some(displaced) = RouteState::of(self.shared).console.cache(key, snapshot) {
+        if let Some(displaced) = RouteState::of(self.state).console.cache(key, snapshot) {
             // Freeing a large version takes milliseconds.
-            self.shared.runtime.beside(Box::new(move || drop(displaced)));
+            self.state.runtime.beside(Box::new(move || drop(displaced)));
         }
     }
 
     fn admit(&self) -> Result<tokio::sync::SemaphorePermit<'_>, Problem> {
-        RouteState::of(self.shared)
+        RouteState::of(self.state)
             .console
             .admitted
             .try_acquire()
@@ -193,7 +193,7 @@ impl Versions<'_> {
     /// Runs work whose cost grows with the size of the configuration.
     async fn run<T: Send + 'static>(self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
         let _admitted = self.admit()?;
-        let running = RouteState::of(self.shared)
+        let running = RouteState::of(self.state)
             .console
             .running
             .clone()
@@ -201,7 +201,7 @@ impl Versions<'_> {
             .await
             .map_err(|_| Code::Closing)?;
         // The thread keeps the permit, because it continues when the client disconnects.
-        self.shared.blocking(move || (work(), running).0).await
+        self.state.blocking(move || (work(), running).0).await
     }
 }
 

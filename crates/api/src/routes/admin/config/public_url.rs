@@ -34,12 +34,12 @@ impl Listeners {
 }
 
 /// `messaging.public_url`, or else the URL of the public listener if it is known.
-pub fn public_url(shared: &ApiState, uri: &Uri, headers: &HeaderMap) -> Option<String> {
-    if let Some(configured) = shared.center().public_url() {
+pub fn public_url(state: &ApiState, uri: &Uri, headers: &HeaderMap) -> Option<String> {
+    if let Some(configured) = state.center().public_url() {
         return Some(configured.to_owned());
     }
     let host = || Authority::try_from(headers.get(header::HOST)?.as_bytes()).ok();
-    RouteState::of(shared).console.listeners.get()?.url(uri.authority().cloned().or_else(host))
+    RouteState::of(state).console.listeners.get()?.url(uri.authority().cloned().or_else(host))
 }
 
 #[cfg(test)]

@@ -121,22 +121,22 @@ impl IntoResponse for ConfigError {
 
 /// Applies a change and audits it. In a dry run, validation errors are part of the outcome.
 pub async fn submit(
-    shared: &ApiState,
+    state: &ApiState,
     router: &dyn StaffRouter,
     caller: &Staff,
     submission: Submission,
 ) -> Result<Outcome, ConfigError> {
     let provenance = submission.provenance(caller)?;
     let Submission { base, mut proposal, dry_run, .. } = submission;
-    if !dry_run && RouteState::of(shared).console.mode() == ConsoleMode::ReadOnly {
+    if !dry_run && RouteState::of(state).console.mode() == ConsoleMode::ReadOnly {
         return Err(Code::ConfigReadOnly.into());
     }
-    let versions = Versions { shared, router };
+    let versions = Versions { state, router };
     if base != versions.newest().await {
         return versions.resolve_conflict(base, Arc::new(proposal), &provenance).await;
     }
     let password_errors = match &mut proposal {
-        Proposal::Edits(edits) => hash_passwords(shared, edits, dry_run).await?,
+        Proposal::Edits(edits) => hash_passwords(state, edits, dry_run).await?,
         Proposal::Rollback(_) | Proposal::Undo(_) | Proposal::Reapply(_) => Vec::new(),
     };
     let proposal = Arc::new(proposal);
@@ -156,12 +156,12 @@ pub async fn submit(
     if dry_run {
         return Ok(outcome);
     }
-    let change = shared.begin_change(event(caller, provenance.source, base, &outcome.report.changes)).await?;
+    let change = state.begin_change(event(caller, provenance.source, base, &outcome.report.changes)).await?;
     let accounts = audit::account_changes(&caller.event(audit::ACCOUNT_CHANGE), old.center(), new.center());
     let result = versions.store((base, new), (proposal, &provenance), outcome).await;
     change.finish(crate::policy::audit::outcome(&result.as_ref().map_err(ConfigError::problem)), None).await;
     if result.as_ref().is_ok_and(|outcome| !outcome.replayed) {
-        accounts.iter().for_each(|event| shared.audit_entry(Class::Change, event, audit::Outcome::Done));
+        accounts.iter().for_each(|event| state.audit_entry(Class::Change, event, audit::Outcome::Done));
     }
     result
 }
@@ -197,7 +197,7 @@ fn event(caller: &Staff, source: VersionSource, base: u64, changes: &Changes) ->
 
 /// Replaces each agent's password with its hash, and returns the errors of those that are not acceptable.
 pub(super) async fn hash_passwords(
-    shared: &ApiState,
+    state: &ApiState,
     edits: &mut [Edit],
     dry_run: bool,
 ) -> Result<Vec<Finding>, Problem> {
@@ -223,8 +223,8 @@ pub(super) async fn hash_passwords(
         }
         // A hash that is never stored need not be slow.
         let hash = match is_valid && !dry_run {
-            true => shared.passwords.hash(typed).await?,
-            false => password::temporary(shared.runtime.random()).hash,
+            true => state.passwords.hash(typed).await?,
+            false => password::temporary(state.runtime.random()).hash,
         };
         edit.set.insert("password_hash".to_owned(), hash.into());
     }
@@ -279,7 +279,7 @@ impl Versions<'_> {
 
     /// Warnings about the follow-ups and the macros that a change affects.
     pub(super) async fn consequences(self, new: &Center) -> Vec<Finding> {
-        let (old, responses) = (self.router.center(), self.shared.responses.of(&self.router.responses()));
+        let (old, responses) = (self.router.center(), self.state.responses.of(&self.router.responses()));
         let mut warnings = follow_ups::config_warnings(self.router, new).await;
         for (name, response) in &responses.1 {
             let known = response.effects.missing(&old);

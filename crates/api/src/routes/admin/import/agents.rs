@@ -42,7 +42,7 @@ struct Attempt {
 
 async fn newest(import: &Import) -> Arc<Center> {
     import.router.refresh_center().await;
-    import.shared.center()
+    import.state.center()
 }
 
 fn plan_of(center: &Center, rows: Vec<Planned>, passwords: ImportPasswords) -> Plan {
@@ -65,7 +65,7 @@ async fn submit_edits(
         key: key.unwrap_or_default().to_owned(),
         dry_run: key.is_none(),
     };
-    submit(&import.shared, import.router.as_ref(), &import.caller, submission).await
+    submit(&import.state, import.router.as_ref(), &import.caller, submission).await
 }
 
 pub(super) async fn preview(
@@ -76,14 +76,14 @@ pub(super) async fn preview(
 ) -> Result<Plan, Problem> {
     let center = newest(import).await;
     let unit = unit.to_owned();
-    let placeholder = temporary(import.shared.runtime.random()).hash;
+    let placeholder = temporary(import.state.runtime.random()).hash;
     let work = move || {
         let warnings = fill_defaults(&center, &mut rows, &unit);
         let edits = edits(&center, &mut rows, passwords, |_| placeholder.clone());
         (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
     };
     let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.compute(work).await?;
-    if RouteState::of(&import.shared).console.mode() == ConsoleMode::ReadOnly {
+    if RouteState::of(&import.state).console.mode() == ConsoleMode::ReadOnly {
         plan.warnings.push("the configuration is read-only, so agents cannot be imported".to_owned());
     }
     if edits.is_empty() || !plan.errors.is_empty() {
@@ -107,13 +107,13 @@ fn describe(Finding { path, message, .. }: Finding) -> String {
 
 async fn attempt(import: &Import, request: &Arc<Request>) -> Result<Attempt, Problem> {
     let center = newest(import).await;
-    let shared = import.shared.clone();
+    let state = import.state.clone();
     let request = request.clone();
     let author = import.caller.name();
     let work = move || {
         let derive = |name: &str| {
             temporary(
-                shared
+                state
                     .signer
                     .derive("imported password", &[&author, &request.key, &request.base.to_string(), name]),
             )

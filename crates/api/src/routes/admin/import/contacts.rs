@@ -193,7 +193,7 @@ pub(super) async fn preview(
     rows: Vec<Planned>,
     (unit, is_unit_chosen): (&str, bool),
 ) -> Result<Plan, Problem> {
-    let center = import.shared.center();
+    let center = import.state.center();
     let unit = unit.to_owned();
     let rules = center.clone();
     let (mut plan, contacts) = import.compute(move || check(&rules, rows, &unit)).await?;
@@ -217,18 +217,18 @@ pub(super) async fn preview(
         tokio::task::coop::consume_budget().await;
     }
     let event = import.caller.event("contact_import_preview").detail(plan.summary());
-    import.shared.audit_access(&event, true);
+    import.state.audit_access(&event, true);
     Ok(plan)
 }
 
 pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<ImportResult, Problem> {
-    let center = import.shared.center();
+    let center = import.state.center();
     // A preview gives every row a unit.
     let check = move || check(&center, rows.into_iter().map(with_unit).collect(), "");
     let (mut plan, contacts) = import.compute(check).await?;
     plan.require_valid()?;
     let event = import.caller.event("contact_import").detail(format!("{} rows", contacts.len()));
-    let change = import.shared.begin_change(event).await?;
+    let change = import.state.begin_change(event).await?;
     let stored = store(import, &mut plan, contacts, key).await;
     let counts = plan.counts();
     let detail = format!("{} new, {} existing, {} rejected", counts.new, counts.unchanged, counts.invalid);
@@ -278,7 +278,7 @@ async fn store(
     key: &str,
 ) -> Result<(), Problem> {
     let contacts = without_held(import, plan, contacts).await?;
-    let batch = import.shared.signer.derive("contact import", &[key]);
+    let batch = import.state.signer.derive("contact import", &[key]);
     let author = import.caller.name();
     let send = |(index, row): (usize, ContactRow)| {
         let id = MessageId(format!("import-{batch:032x}-{index}"));

@@ -52,7 +52,7 @@ pub(super) fn routes() -> Routes {
 
 /// One request.
 struct Import {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     router: Arc<dyn StaffRouter>,
     caller: Staff,
     kind: Kind,
@@ -62,16 +62,16 @@ struct Import {
 impl FromRequestParts<Arc<ApiState>> for Import {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let caller = Staff::from_request_parts(parts, shared).await?;
-        let path = RawPathParams::from_request_parts(parts, shared).await.ok();
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let caller = Staff::from_request_parts(parts, state).await?;
+        let path = RawPathParams::from_request_parts(parts, state).await.ok();
         let kind =
             path.and_then(|path| KINDS.into_iter().find(|(name, _)| path.iter().any(|(_, it)| it == *name)));
         let unknown =
             || Problem::malformed("kind", "The kind of import must be agents, contacts or responses.");
         let (_, kind) = kind.ok_or_else(unknown)?;
-        let AdminAccess(router) = AdminAccess::from_request_parts(parts, shared).await?;
-        Ok(Self { shared: shared.clone(), router, caller, kind, permit: None })
+        let AdminAccess(router) = AdminAccess::from_request_parts(parts, state).await?;
+        Ok(Self { state: state.clone(), router, caller, kind, permit: None })
     }
 }
 
@@ -81,7 +81,7 @@ impl Import {
         // A workbook is a ZIP file, so even a small one can have many rows.
         let is_large = body.len() > SMALL_BYTES || body.starts_with(b"PK");
         let limiter = if is_large { &LARGE_IMPORTS } else { &IMPORTS };
-        let turn = limiter.admit(&*self.shared.runtime).await?;
+        let turn = limiter.admit(&*self.state.runtime).await?;
         Ok(self.permit.insert(turn).clone())
     }
 
@@ -91,7 +91,7 @@ impl Import {
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Problem> {
         let permit = self.permit.clone();
-        self.shared.blocking(move || (work(), permit).0).await
+        self.state.blocking(move || (work(), permit).0).await
     }
 
     /// The unit that `chosen` names, or else the caller's home unit.
@@ -132,7 +132,7 @@ async fn preview_import(
     params: Params,
     RawBody(file): RawBody<BYTES_MAX>,
 ) -> Result<Response, Problem> {
-    let center = import.shared.center();
+    let center = import.state.center();
     let kind = import.kind;
     let unit = import.unit(&center, params.text("unit"))?;
     let passwords = params.choice("passwords", &PASSWORDS)?.unwrap_or_default();
@@ -164,7 +164,7 @@ async fn preview_import(
         }
         Kind::Responses => responses::preview(&import, rows).await?,
     };
-    let body = turn.stream(&import.shared.runtime, move |writer| {
+    let body = turn.stream(&import.state.runtime, move |writer| {
         Ok(serde_json::to_writer(writer, &describe(kind, sheet, plan, &center, unit))?)
     });
     body.await.map(json_response)

@@ -178,8 +178,8 @@ async fn plan_on(
     document: Arc<Document>,
     rows: Vec<Planned>,
 ) -> Result<(Plan, Option<String>), Problem> {
-    let shared = import.shared.clone();
-    import.compute(move || plan(&shared.center(), &document, &shared.responses.of(&document).1, rows)).await
+    let state = import.state.clone();
+    import.compute(move || plan(&state.center(), &document, &state.responses.of(&document).1, rows)).await
 }
 
 pub(super) async fn preview(import: &Import, rows: Vec<Planned>) -> Result<Plan, Problem> {
@@ -201,7 +201,7 @@ pub(super) async fn apply(
         let Some(text) = text else { return Ok(plan.version) };
         let event = import.caller.event("response_import").object(format!("version {}", plan.version + 1));
         let store = async { import.router.apply_responses(plan.version, text).await.map_err(problem) };
-        import.shared.audit_change(event.detail(plan.summary()), store).await
+        import.state.audit_change(event.detail(plan.summary()), store).await
     };
     match stored.await {
         // A retry finds a newer version that has all of its rows.

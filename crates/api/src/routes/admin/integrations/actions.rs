@@ -71,32 +71,32 @@ struct ActionTest {
     responses((status = 200, body = ActionTest), (status = 404, description = "not_found"),
         (status = 422, description = "invalid_arguments")))]
 async fn test_action(
-    shared: SharedState,
+    state: SharedState,
     caller: Staff,
     Path(name): Path<String>,
     Body(body): Body<TestAction>,
 ) -> Result<Json<ActionTest>, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let unknown = "The active configuration has no such action. Apply a change before you test it.";
     let action = center.actions.get(&name).ok_or_else(|| Problem::field(Code::NotFound, "name", unknown))?;
     let (mut test, arguments) = preview(action, body)?;
-    let id = format!("test-{:032x}", shared.runtime.random());
-    let session = SessionId(shared.runtime.random().to_be_bytes()).to_string();
+    let id = format!("test-{:032x}", state.runtime.random());
+    let session = SessionId(state.runtime.random().to_be_bytes()).to_string();
     test.request = request_body(&id, &name, action, (&session, "holdfast-test"), arguments);
     if action.effect.is_write() {
         return Ok(Json(test));
     }
     test.request["test"] = true.into();
     test.sent = true;
-    let outbound = shared.outbound.get().ok_or(Code::Closing)?;
+    let outbound = state.outbound.get().ok_or(Code::Closing)?;
     let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
-    shared.audit_access(&caller.event("integration_test").object(format!("action:{name}")), true);
-    let started = shared.runtime.monotonic();
+    state.audit_access(&caller.event("integration_test").object(format!("action:{name}")), true);
+    let started = state.runtime.monotonic();
     let reply = tokio::select! {
         reply = outbound.test_action(&center, &name, &test.request) => reply,
-        () = shared.runtime.sleep(TIMEOUT) => Err(Failure::NoResponse),
+        () = state.runtime.sleep(TIMEOUT) => Err(Failure::NoResponse),
     };
-    test.duration_ms = shared.runtime.monotonic().saturating_sub(started) / 1_000_000;
+    test.duration_ms = state.runtime.monotonic().saturating_sub(started) / 1_000_000;
     (test.outcome, test.result, test.error) = match reply {
         Ok(Reply::Ok(result)) => (Some(ActionOutcomeJson::Ok), Some(result), None),
         Ok(Reply::Refused(result) | Reply::Failed(result)) => {

@@ -49,16 +49,16 @@ struct ChannelCheck {
 #[utoipa::path(post, path = "/v1/admin/channels/{name}/check", tag = "admin", request_body = ChannelCheckRequest,
     responses((status = 200, body = ChannelCheck), (status = 404, description = "no_channel")))]
 async fn check_channel(
-    shared: SharedState,
+    state: SharedState,
     caller: Staff,
     Path(name): Path<String>,
     LargeBody(body): LargeBody<ChannelCheckRequest, BODY_BYTES>,
 ) -> Result<Json<ChannelCheck>, Problem> {
-    let (channels, account) = account(&shared, &name)?;
+    let (channels, account) = account(&state, &name)?;
     let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
     let action = if body.register { "register" } else { "check" };
     let event = caller.event("integration_test").object(format!("channel:{name}")).detail(action);
-    shared.audit_access(&event, true);
+    state.audit_access(&event, true);
     let mut checked = channels.inspect(&account, body.register).await;
     checked.probe_webhook().await;
     Ok(Json(ChannelCheck {
@@ -104,12 +104,12 @@ struct ChannelTest {
 #[utoipa::path(post, path = "/v1/admin/channels/{name}/test", tag = "admin", request_body = ChannelTestRequest,
     responses((status = 200, body = ChannelTest), (status = 404, description = "no_channel")))]
 async fn test_channel(
-    shared: SharedState,
+    state: SharedState,
     Path(name): Path<String>,
     LargeBody(body): LargeBody<ChannelTestRequest, BODY_BYTES>,
 ) -> Result<Json<ChannelTest>, Problem> {
     let request = match (body.phrase, body.since) {
-        (None, None) => TestRequest { phrase: setup::test_phrase(shared.runtime.random()), since: None },
+        (None, None) => TestRequest { phrase: setup::test_phrase(state.runtime.random()), since: None },
         (Some(phrase), Some(since)) if is_test_phrase(&phrase) => TestRequest { phrase, since: Some(since) },
         _ => {
             return Err(Problem::malformed(
@@ -118,7 +118,7 @@ async fn test_channel(
             ));
         }
     };
-    let (channels, account) = account(&shared, &name)?;
+    let (channels, account) = account(&state, &name)?;
     let progress = channels.test_progress(&name, &request).await?;
     let problem = progress.problem(&channels.unchecked(&account));
     Ok(Json(ChannelTest {
@@ -132,9 +132,9 @@ async fn test_channel(
     }))
 }
 
-fn account(shared: &ApiState, name: &str) -> Result<(Arc<Channels>, Arc<Account>), Problem> {
-    let channels = shared.channels.get().ok_or(Code::Closing)?;
-    let detail = match channels.account(&shared.center(), name) {
+fn account(state: &ApiState, name: &str) -> Result<(Arc<Channels>, Arc<Account>), Problem> {
+    let channels = state.channels.get().ok_or(Code::Closing)?;
+    let detail = match channels.account(&state.center(), name) {
         Ok(account) => return Ok((channels.clone(), account)),
         Err(NoAccount::NotConfigured) => {
             "The active configuration has no such channel. Apply the change first."

@@ -135,12 +135,12 @@ struct IntegrationError {
 #[utoipa::path(get, path = "/v1/admin/integrations", tag = "admin",
     responses((status = 200, body = IntegrationList)))]
 async fn list_integrations(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
 ) -> Result<Json<IntegrationList>, Problem> {
-    let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
-    let center = shared.center();
-    let now = shared.runtime.now();
+    let (outbound, log) = state.outbound.get().zip(state.audit_log.get()).ok_or(Code::Closing)?;
+    let center = state.center();
+    let now = state.runtime.now();
     let mut nodes = published(&*router.journals().rows(), now).await.map_err(unavailable)?;
     nodes.insert(log.node().to_owned(), outbound.health().snapshot());
     let describe = |(kind, name): (Kind, &str)| {

@@ -60,20 +60,20 @@ pub(super) struct IntegrationFinding {
     params(("kind" = Kind, Path), ("name" = String, Path)),
     responses((status = 200, body = IntegrationTest), (status = 404, description = "not_found")))]
 async fn test_integration(
-    shared: SharedState,
+    state: SharedState,
     caller: Staff,
     Path((word, name)): Path<(String, String)>,
 ) -> Result<Json<IntegrationTest>, Problem> {
-    let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
-    let center = shared.center();
+    let (outbound, log) = state.outbound.get().zip(state.audit_log.get()).ok_or(Code::Closing)?;
+    let center = state.center();
     let kind = find(&center, &word, &name)?;
     let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
-    shared.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
-    let started = shared.runtime.monotonic();
+    state.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
+    let started = state.runtime.monotonic();
     let mut findings = Vec::new();
     let result = tokio::select! {
-        result = run(&shared, outbound, &center, kind, &name, &mut findings) => result,
-        () = shared.runtime.sleep(TIMEOUT) => Err(TestFailure::new(Stage::Connection, "timed out waiting for a response")),
+        result = run(&state, outbound, &center, kind, &name, &mut findings) => result,
+        () = state.runtime.sleep(TIMEOUT) => Err(TestFailure::new(Stage::Connection, "timed out waiting for a response")),
     };
     // The test of Web Push contacts nobody, so passing it says nothing about deliveries.
     if result.is_err() || (kind, name.as_str()) != (Kind::Push, "web") {
@@ -86,7 +86,7 @@ async fn test_integration(
     Ok(Json(IntegrationTest {
         ok: stage.is_none(),
         node: log.node().to_owned(),
-        duration_ms: shared.runtime.monotonic().saturating_sub(started) / 1_000_000,
+        duration_ms: state.runtime.monotonic().saturating_sub(started) / 1_000_000,
         stage,
         detail,
         findings: findings
@@ -114,7 +114,7 @@ fn find(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
 }
 
 async fn run(
-    shared: &ApiState,
+    state: &ApiState,
     outbound: &Outbound,
     center: &Center,
     kind: Kind,
@@ -130,9 +130,9 @@ async fn run(
         Kind::Webhook => outbound.test_webhook(name, center.webhooks.get(name).ok_or_else(unreadable)?).await,
         Kind::Mail => outbound.test_mail(center.mail.as_ref().ok_or_else(unreadable)?).await,
         Kind::Push => outbound.test_push(name, center.push.as_ref().ok_or_else(unreadable)?).await,
-        Kind::SignIn => shared.providers.check(center.sign_in.get(name).ok_or_else(unreadable)?).await,
+        Kind::SignIn => state.providers.check(center.sign_in.get(name).ok_or_else(unreadable)?).await,
         Kind::Channel => {
-            let channels = shared.channels.get().ok_or_else(unreadable)?;
+            let channels = state.channels.get().ok_or_else(unreadable)?;
             let account = channels.account(center, name).map_err(|_| unreadable())?;
             let (report, error) = channels.check(&account).await;
             *findings = report.findings;

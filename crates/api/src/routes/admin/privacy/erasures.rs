@@ -50,22 +50,22 @@ async fn list_erasures(router: AdminAccess, params: Params) -> Result<Json<Erasu
         (status = 410, description = "session_erased"), (status = 413, description = "too_large"),
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn request_erasure(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     DryRun(is_dry_run): DryRun,
     IdempotencyKey(key): IdempotencyKey,
     LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
 ) -> Result<Response, Problem> {
-    let privacy = shared.privacy(router.as_ref());
+    let privacy = state.privacy(router.as_ref());
     let name = caller.name();
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
     if is_dry_run {
         let preview = privacy.preview(&body).await;
-        shared.audit_access(&caller.event("erasure_preview").object(object), preview.is_ok());
+        state.audit_access(&caller.event("erasure_preview").object(object), preview.is_ok());
         return Ok(Json(preview?).into_response());
     }
-    let change = shared.begin_change(caller.event("erasure_request").object(object)).await?;
+    let change = state.begin_change(caller.event("erasure_request").object(object)).await?;
     let accepted =
         privacy.request_erasure(Requester { name: &name, key: &key }, &body).await.map_err(Problem::from);
     let detail = accepted.as_ref().ok().map(|erasure| {
@@ -110,7 +110,7 @@ async fn get_erasure_key(router: AdminAccess) -> Json<ErasureKey> {
     params(("cursor" = Option<String>, Query, description = "The `cursor` of the previous page.")),
     responses((status = 200, body = PrivacyRecords)))]
 async fn export_erasures(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
@@ -118,7 +118,7 @@ async fn export_erasures(
     let cursor = params.text("cursor");
     let page = async { Ok(Json(privacy(router.as_ref()).export(cursor).await?)) };
     match cursor {
-        None => shared.audit_change(caller.event("erasure_export"), page).await,
+        None => state.audit_change(caller.event("erasure_export"), page).await,
         Some(_) => page.await,
     }
 }
@@ -131,7 +131,7 @@ async fn export_erasures(
         (status = 409, description = "message_id_reused"),
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn replay_erasure(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     LargeBody(record): LargeBody<PrivacyRecord, BODY_BYTES>,
@@ -145,6 +145,6 @@ async fn replay_erasure(
     let (detail, object) =
         hold.or(request).map(|(detail, ids)| (detail, audited_id(ids))).unwrap_or_default();
     let event = caller.event("erasure_replay").object(object.unwrap_or_default()).detail(detail);
-    let replay = async { Ok(shared.privacy(router.as_ref()).restore(&record, Restore::Replay).await?) };
-    Ok(Json(Replayed { outcome: shared.audit_change(event, replay).await? }))
+    let replay = async { Ok(state.privacy(router.as_ref()).restore(&record, Restore::Replay).await?) };
+    Ok(Json(Replayed { outcome: state.audit_change(event, replay).await? }))
 }

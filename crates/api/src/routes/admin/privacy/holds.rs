@@ -21,8 +21,8 @@ pub(super) fn routes() -> Routes {
 /// List the legal holds
 #[utoipa::path(get, path = "/v1/admin/holds", tag = "admin",
     responses((status = 200, body = LegalHolds)))]
-async fn list_holds(shared: SharedState, router: AdminAccess) -> Result<Json<LegalHolds>, Problem> {
-    Ok(Json(shared.privacy(router.as_ref()).holds().await?))
+async fn list_holds(state: SharedState, router: AdminAccess) -> Result<Json<LegalHolds>, Problem> {
+    Ok(Json(state.privacy(router.as_ref()).holds().await?))
 }
 
 /// Place a legal hold
@@ -37,20 +37,19 @@ async fn list_holds(shared: SharedState, router: AdminAccess) -> Result<Json<Leg
         (status = 410, description = "session_erased"), (status = 422, description = "malformed_field"),
         (status = 429, description = "too_many")))]
 async fn place_hold(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     IdempotencyKey(key): IdempotencyKey,
     Body(body): Body<NewLegalHold>,
 ) -> Result<(StatusCode, Json<PlacedHold>), Problem> {
-    let center = shared.center();
+    let center = state.center();
     let name = caller.name();
     let service = body.service.as_ref().filter(|service| center.services.contains_key(*service));
     let object =
         audited_id([&body.session, &body.contact_id]).or(service.map(|name| format!("service:{name}")));
-    let change = shared.begin_change(caller.event("hold_place").object(object.unwrap_or_default())).await?;
-    let placed =
-        shared.privacy(router.as_ref()).place_hold(Requester { name: &name, key: &key }, &body).await;
+    let change = state.begin_change(caller.event("hold_place").object(object.unwrap_or_default())).await?;
+    let placed = state.privacy(router.as_ref()).place_hold(Requester { name: &name, key: &key }, &body).await;
     let placed = placed.map_err(Problem::from);
     change.finish(outcome(&placed), placed.as_ref().ok().map(|placed| describe(&placed.hold))).await;
     Ok((StatusCode::CREATED, Json(placed?)))
@@ -62,17 +61,17 @@ async fn place_hold(
 #[utoipa::path(delete, path = "/v1/admin/holds/{hold}", tag = "admin",
     responses((status = 204), (status = 404, description = "no_hold")))]
 async fn release_hold(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Path(id): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    let privacy = shared.privacy(router.as_ref());
+    let privacy = state.privacy(router.as_ref());
     let hold = privacy.holds().await?.holds.into_iter().find(|hold| hold.id == id).ok_or(Code::NoHold)?;
     let service = hold.service.as_ref().map(|name| format!("service:{name}"));
     let object = audited_id([&hold.session, &hold.contact_id]).or(service).unwrap_or_default();
     let event = caller.event("hold_release").object(object).detail(describe(&hold));
-    shared.audit_change(event, async { Ok(privacy.release_hold(&id).await?) }).await?;
+    state.audit_change(event, async { Ok(privacy.release_hold(&id).await?) }).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

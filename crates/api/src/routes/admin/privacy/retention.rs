@@ -27,12 +27,12 @@ async fn get_retention(router: AdminAccess) -> Result<Json<RetentionStatus>, Pro
 #[utoipa::path(post, path = "/v1/admin/retention/passes", tag = "admin",
     responses((status = 202, body = RetentionStatus)))]
 async fn start_retention_pass(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
 ) -> Result<(StatusCode, Json<RetentionStatus>), Problem> {
     let privacy = privacy(router.as_ref());
-    shared.audit_change(caller.event("retention_start"), async { Ok(privacy.request_pass().await?) }).await?;
+    state.audit_change(caller.event("retention_start"), async { Ok(privacy.request_pass().await?) }).await?;
     Ok((StatusCode::ACCEPTED, Json(privacy.retention().await?)))
 }
 
@@ -45,13 +45,13 @@ async fn start_retention_pass(
     responses((status = 200, body = RetentionStatus),
         (status = 422, description = "malformed_field")))]
 async fn confirm_retention_date(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Body(body): Body<DateConfirmation>,
 ) -> Result<Json<RetentionStatus>, Problem> {
     let privacy = privacy(router.as_ref());
     let confirm = async { Ok(privacy.confirm_date(&body.date).await?) };
-    shared.audit_change(caller.event("retention_confirm_date"), confirm).await?;
+    state.audit_change(caller.event("retention_confirm_date"), confirm).await?;
     Ok(Json(privacy.retention().await?))
 }

@@ -36,16 +36,16 @@ async fn named(records: &Records, path: &(String, String)) -> Result<(FileCopy, 
     responses((status = 200, content((Binary = "application/octet-stream"))),
         (status = 404, description = "no_file")))]
 async fn export_record_file(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Path(path): Path<(String, String)>,
     params: Params,
 ) -> Result<Response, Problem> {
-    let records = records(&shared, &router)?;
+    let records = records(&state, &router)?;
     run_action(&records, &caller, &params, &[Action::Export])?;
     let (copy, _, file) = named(&records, &path).await?;
-    let files = shared.files.as_ref().ok_or(Code::NoFile)?;
+    let files = state.files.as_ref().ok_or(Code::NoFile)?;
     if !files.has(copy).await? {
         return Err(Code::NoFile.into());
     }
@@ -66,7 +66,7 @@ async fn export_record_file(
     request_body(content = Binary, content_type = "application/octet-stream"),
     responses((status = 204), (status = 404, description = "no_file")))]
 async fn import_record_file(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Path(path): Path<(String, String)>,
@@ -75,10 +75,10 @@ async fn import_record_file(
 ) -> Result<StatusCode, Problem> {
     // The extractor would know only the parameters of this path's GET.
     let params = Params::read(uri.query().unwrap_or_default(), &["run", "check"].map(String::from))?;
-    let records = records(&shared, &router)?;
+    let records = records(&state, &router)?;
     run_action(&records, &caller, &params, &[Action::Import])?;
     let (copy, id, file) = named(&records, &path).await?;
-    let files = shared.files.as_ref().ok_or(Code::NoFileStore)?;
+    let files = state.files.as_ref().ok_or(Code::NoFileStore)?;
     if file.bytes > files.backend.max_file_size() {
         let problem = Problem::too_large("body", files.backend.max_file_size());
         return Err(Problem { field: Some("file".into()), ..problem });
@@ -91,7 +91,7 @@ async fn import_record_file(
     let stored = async {
         if is_checked {
             let name = records.file_name(copy.session, id).await?.ok_or(Code::NoFile)?;
-            if converted::receive(&shared, &mut upload, name, file.bytes, body).await? != id.sha256 {
+            if converted::receive(&state, &mut upload, name, file.bytes, body).await? != id.sha256 {
                 return Err(damaged());
             }
         } else {

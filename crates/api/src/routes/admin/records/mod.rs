@@ -28,8 +28,8 @@ pub(super) fn routes() -> Routes {
     handlers![start_records_run, finish_records_run, export_records, import_records].merge(files::routes())
 }
 
-fn records(shared: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<Records, Problem> {
-    let files = shared.files.clone().map(|files| Box::new(files) as Box<dyn FileStore>);
+fn records(state: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<Records, Problem> {
+    let files = state.files.clone().map(|files| Box::new(files) as Box<dyn FileStore>);
     Ok(Records::new(router.clone(), files))
 }
 
@@ -63,14 +63,14 @@ fn event(caller: &Staff, action: Action, run: &str) -> Event {
 #[utoipa::path(post, path = "/v1/admin/records/runs", tag = "admin", request_body = NewRecordsRun,
     responses((status = 200, body = RecordsRun), (status = 409, description = "backfill_running")))]
 async fn start_records_run(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Body(NewRecordsRun { action }): Body<NewRecordsRun>,
 ) -> Result<Json<RecordsRun>, Problem> {
-    let run = records(&shared, &router)?.start_run(&caller.name(), action).await?;
+    let run = records(&state, &router)?.start_run(&caller.name(), action).await?;
     let event = event(&caller, action, &run.run).detail("started");
-    shared.audit_change(event, async { Ok(Json(run)) }).await
+    state.audit_change(event, async { Ok(Json(run)) }).await
 }
 
 /// Record the totals of a run in the audit log
@@ -78,17 +78,17 @@ async fn start_records_run(
     params(("run" = String, Query)),
     responses((status = 204)))]
 async fn finish_records_run(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
     Body(RecordsRunEnd { entries, problems }): Body<RecordsRunEnd>,
 ) -> Result<StatusCode, Problem> {
     let all = [Action::Export, Action::Import, Action::Compare];
-    let action = run_action(&records(&shared, &router)?, &caller, &params, &all)?;
+    let action = run_action(&records(&state, &router)?, &caller, &params, &all)?;
     let event = event(&caller, action, params.text("run").unwrap_or_default());
     let event = event.detail(format!("finished with {entries} entries and {problems} problems"));
-    shared.audit_entry(Class::Change, &event, Outcome::Done);
+    state.audit_entry(Class::Change, &event, Outcome::Done);
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -102,13 +102,13 @@ async fn finish_records_run(
         ("from" = Option<u64>, Query), ("to" = Option<u64>, Query), ("service" = Option<String>, Query)),
     responses((status = 200, body = ExportPage)))]
 async fn export_records(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Path(section): Path<String>,
     params: Params,
 ) -> Result<Json<ExportPage>, Problem> {
-    let records = records(&shared, &router)?;
+    let records = records(&state, &router)?;
     run_action(&records, &caller, &params, &[Action::Export])?;
     let section = choice("section", &section, &Section::ALL.map(|section| (section.name(), section)))?;
     let service = params.words("service").map(str::to_owned);
@@ -124,13 +124,13 @@ async fn export_records(
     params(("run" = String, Query), ("mask" = Option<bool>, Query)),
     responses((status = 200, body = BatchResults)))]
 async fn import_records(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
     LargeBody(Batch { entries }): LargeBody<Batch, BATCH_BODY_BYTES>,
 ) -> Result<Json<BatchResults>, Problem> {
-    let records = records(&shared, &router)?;
+    let records = records(&state, &router)?;
     let action = run_action(&records, &caller, &params, &[Action::Import, Action::Compare])?;
     if entries.len() > BATCH_ENTRIES {
         return Err(Problem::too_large("entries", BATCH_ENTRIES as u64));

@@ -84,38 +84,38 @@ enum StoreTask {
     Repair,
 }
 
-fn report(shared: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
+fn report(state: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
     let status = router.journals().status().get();
     Json(StoreReport {
         held: status.is_held(),
-        decision_log: shared.decisions.get().is_some_and(|log| log.is_active()),
+        decision_log: state.decisions.get().is_some_and(|log| log.is_active()),
         encrypted: router.journals().rows().is_encrypted(),
-        level: shared.center().level,
+        level: state.center().level,
         restored_at: status.restored_at.map(Moment),
         overlap_ends_at: status.customer_keys.overlap_ends().map(Moment),
         backed_up_at: status.backed_up_at.map(Moment),
         repaired_at: status.repaired_at.map(Moment),
-        backup_pause_ends_at: status.active_pause(shared.runtime.now()).map(|pause| Moment(pause.until)),
+        backup_pause_ends_at: status.active_pause(state.runtime.now()).map(|pause| Moment(pause.until)),
     })
 }
 
 async fn update(
-    shared: &ApiState,
+    state: &ApiState,
     router: &AdminAccess,
     event: holdfast_audit::Event,
     change: impl Fn(&mut StoreStatus) + Send,
 ) -> Result<Json<StoreReport>, Problem> {
     let cell = router.journals().status();
     let rows = router.journals().rows();
-    let work = async { cell.update(&*rows, shared.runtime.now(), change).await.map_err(unavailable) };
-    shared.audit_change(event, work).await?;
-    Ok(report(shared, router))
+    let work = async { cell.update(&*rows, state.runtime.now(), change).await.map_err(unavailable) };
+    state.audit_change(event, work).await?;
+    Ok(report(state, router))
 }
 
 /// Get the state of restores, signing keys and maintenance
 #[utoipa::path(get, path = "/v1/admin/store", tag = "admin", responses((status = 200, body = StoreReport)))]
-async fn get_store_status(shared: SharedState, router: AdminAccess) -> Json<StoreReport> {
-    report(&shared, &router)
+async fn get_store_status(state: SharedState, router: AdminAccess) -> Json<StoreReport> {
+    report(&state, &router)
 }
 
 /// Resume deliveries and retention after a restore
@@ -124,7 +124,7 @@ async fn get_store_status(shared: SharedState, router: AdminAccess) -> Json<Stor
 #[utoipa::path(post, path = "/v1/admin/store/release", tag = "admin",
     responses((status = 200, body = StoreReport)))]
 async fn release_restore(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
 ) -> Result<Json<StoreReport>, Problem> {
@@ -133,7 +133,7 @@ async fn release_restore(
             status.phase = Phase::Normal;
         }
     };
-    update(&shared, &router, caller.event("restore_release"), release).await
+    update(&state, &router, caller.event("restore_release"), release).await
 }
 
 /// Rotate the keys that sign tokens and links
@@ -143,7 +143,7 @@ async fn release_restore(
     responses((status = 200, body = StoreReport),
         (status = 422, description = "malformed_field")))]
 async fn rotate_keys(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Body(body): Body<KeyRotation>,
@@ -152,13 +152,13 @@ async fn rotate_keys(
     let overlap = overlap.filter(|overlap| *overlap <= OVERLAP_MAX).ok_or_else(|| {
         Problem::malformed("overlap", "`overlap` must be a duration from 0s to 366d, such as \"12h\".")
     })?;
-    let runtime = shared.runtime.clone();
+    let runtime = state.runtime.clone();
     let rotate = move |status: &mut StoreStatus| {
         status.staff_keys.rotate(random_secret(), runtime.now(), overlap);
         status.customer_keys.rotate(random_secret(), runtime.now(), overlap);
     };
     let event = caller.event("keys_rotate").detail(format!("overlap {}", write_duration(overlap)));
-    update(&shared, &router, event, rotate).await
+    update(&state, &router, event, rotate).await
 }
 
 /// Begin, extend or end the pause for a backup
@@ -168,7 +168,7 @@ async fn rotate_keys(
     responses((status = 200, body = StoreReport),
         (status = 422, description = "malformed_field")))]
 async fn pause_for_backup(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Body(body): Body<BackupPauseRequest>,
@@ -176,9 +176,9 @@ async fn pause_for_backup(
     let millis = read_duration(&body.expires).filter(|millis| *millis <= PAUSE_MAX).ok_or_else(|| {
         Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
     })?;
-    let now = shared.runtime.now();
+    let now = state.runtime.now();
     let event = caller.event("backup_pause").detail(write_duration(millis));
-    update(&shared, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
+    update(&state, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
 }
 
 /// Record a finished backup or repair
@@ -188,12 +188,12 @@ async fn pause_for_backup(
     responses((status = 200, body = StoreReport),
         (status = 422, description = "malformed_field")))]
 async fn record_maintenance(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Body(StoreMaintenance { task }): Body<StoreMaintenance>,
 ) -> Result<Json<StoreReport>, Problem> {
-    let now = Some(shared.runtime.now());
+    let now = Some(state.runtime.now());
     let record = move |status: &mut StoreStatus| match task {
         StoreTask::Backup => status.backed_up_at = now,
         StoreTask::Repair => status.repaired_at = now,
@@ -202,5 +202,5 @@ async fn record_maintenance(
         StoreTask::Backup => "backup_record",
         StoreTask::Repair => "repair_record",
     };
-    update(&shared, &router, caller.event(action), record).await
+    update(&state, &router, caller.event(action), record).await
 }

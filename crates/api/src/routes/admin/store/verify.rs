@@ -87,7 +87,7 @@ pub enum StoredCondition {
     responses((status = 200, body = VerifiedPage),
         (status = 422, description = "malformed_field")))]
 async fn verify_store(
-    shared: SharedState,
+    state: SharedState,
     router: AdminAccess,
     caller: Staff,
     Body(body): Body<StoreVerification>,
@@ -99,13 +99,13 @@ async fn verify_store(
         is_replica_down: AtomicBool::new(false),
     };
     let Some(cursor) = body.cursor else {
-        let page = verifier.page(ListWalk::all(List::Records, shared.runtime.now()));
+        let page = verifier.page(ListWalk::all(List::Records, state.runtime.now()));
         let action = if body.repair { "store_repair" } else { "store_verify" };
-        return shared.audit_change(caller.event(action), page).await.map(Json);
+        return state.audit_change(caller.event(action), page).await.map(Json);
     };
     let walk = URL_SAFE_NO_PAD.decode(cursor).ok().and_then(|bytes| ListWalk::from_bytes(&bytes).ok());
     // A position in the far future would make the request read millions of empty months.
-    let start = ListWalk::all(List::Records, shared.runtime.now()).reached();
+    let start = ListWalk::all(List::Records, state.runtime.now()).reached();
     let walk = walk.filter(|walk| walk.reached() <= start);
     let walk =
         walk.ok_or_else(|| Problem::malformed("cursor", "`cursor` must be that of the previous page."))?;

@@ -61,23 +61,23 @@ fn key(message: &Value) -> &str {
 }
 
 /// Whether any message carries a key that Holdfast issued.
-pub fn has_local_key(shared: &ApiState, messages: &[Value]) -> bool {
-    messages.iter().any(|message| !upstream::owns_key(shared, key(message)))
+pub fn has_local_key(state: &ApiState, messages: &[Value]) -> bool {
+    messages.iter().any(|message| !upstream::owns_key(state, key(message)))
 }
 
 /// The URL of the upstream server that must handle a publish or a subscription; `None` if Holdfast handles
 /// it.
-pub fn target(shared: &ApiState, channel: &str, message: &Value) -> Option<String> {
-    let center = shared.center();
+pub fn target(state: &ApiState, channel: &str, message: &Value) -> Option<String> {
+    let center = state.center();
     let first = upstream::of(&center, None)?;
     let is_local = |name: &Value| name.as_str().is_none_or(|name| name.starts_with(CHAT_CHANNEL));
     let old = match (channel.strip_prefix(CHAT_CHANNEL), &message["subscription"]) {
         (Some(service), _) if message["data"]["operation"] != "requestChat" => {
             let old = upstream::of(&center, Some(service)).unwrap_or(first);
-            upstream::owns_key(shared, key(message)).then_some(old)
+            upstream::owns_key(state, key(message)).then_some(old)
         }
         (Some(service), _) if operations::service(&center, service, false).is_some() => {
-            upstream::of(&center, Some(service)).filter(|old| upstream::starts_upstream(shared, old))
+            upstream::of(&center, Some(service)).filter(|old| upstream::starts_upstream(state, old))
         }
         // Services and channels that this server does not know may exist on the upstream server.
         _ if !channel.starts_with("/meta/") => Some(first),
@@ -89,15 +89,15 @@ pub fn target(shared: &ApiState, channel: &str, message: &Value) -> Option<Strin
 
 /// Sends a message upstream and returns that server's reply to it.
 pub async fn forward(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     client: &Arc<Client>,
     (url, channel): (&str, &str),
     message: &Value,
 ) -> Result<Value, Problem> {
-    let session = session(shared, client, url, Some(channel)).await?;
+    let session = session(state, client, url, Some(channel)).await?;
     let mut reply = session.exchange(client, message.clone()).await?.0;
     if reply["error"].as_str().is_some_and(|error| error.starts_with("402")) {
-        RouteState::of(shared).comet.forget(client);
+        RouteState::of(state).comet.forget(client);
     }
     if let Some(id) = reply.get_mut("clientId") {
         *id = client.id.as_str().into();
@@ -107,28 +107,28 @@ pub async fn forward(
 
 /// Opens the upstream session in advance. Version 1 of the API pushes to the user that a handshake names in
 /// its `gms_user` header, without any publish.
-pub fn open_for_user(shared: &Arc<ApiState>, client: &Arc<Client>) {
-    let Some(url) = upstream::of(&shared.center(), None).map(|old| old.url.clone()) else { return };
-    let own = Arc::clone(shared);
+pub fn open_for_user(state: &Arc<ApiState>, client: &Arc<Client>) {
+    let Some(url) = upstream::of(&state.center(), None).map(|old| old.url.clone()) else { return };
+    let own = Arc::clone(state);
     let client = Arc::clone(client);
     // After a failure, the first message that needs the session tries again and reports the error.
-    shared.runtime.spawn(Box::pin(async move { drop(session(&own, &client, &url, None).await) }));
+    state.runtime.spawn(Box::pin(async move { drop(session(&own, &client, &url, None).await) }));
 }
 
 /// Forwards a client's disconnect to its upstream sessions. The message's `ext` field tells the upstream
 /// server where push notifications begin.
-pub async fn disconnect(shared: &ApiState, client: &Arc<Client>, message: &Value) {
+pub async fn disconnect(state: &ApiState, client: &Arc<Client>, message: &Value) {
     let sessions = std::mem::take(&mut *client.upstream.0.lock().await);
     for session in sessions.into_values() {
         let client = Arc::clone(client);
         let message = message.clone();
         // If this fails, the upstream session eventually expires.
-        shared.runtime.spawn(Box::pin(async move { drop(session.exchange(&client, message).await) }));
+        state.runtime.spawn(Box::pin(async move { drop(session.exchange(&client, message).await) }));
     }
 }
 
 async fn session(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     client: &Arc<Client>,
     url: &str,
     channel: Option<&str>,
@@ -143,10 +143,10 @@ async fn session(
         session.exchange(client, json!({"channel": "/meta/subscribe", "subscription": channel})).await?;
     }
     sessions.insert(url.to_owned(), Arc::clone(&session));
-    let own = Arc::clone(shared);
+    let own = Arc::clone(state);
     let client = Arc::clone(client);
     let polled = Arc::clone(&session);
-    shared.runtime.spawn(Box::pin(async move {
+    state.runtime.spawn(Box::pin(async move {
         tokio::select! {
             () = polled.poll(&own, &client) => {}
             () = client.ended() => {}
@@ -196,7 +196,7 @@ impl Session {
     }
 
     /// Polls until the upstream session ends or a poll fails.
-    async fn poll(&self, shared: &ApiState, client: &Client) {
+    async fn poll(&self, state: &ApiState, client: &Client) {
         let mut interval = 0;
         for id in 1_u64.. {
             let connect =
@@ -209,7 +209,7 @@ impl Session {
             }
             interval = reply["advice"]["interval"].as_u64().unwrap_or(interval);
             let shortest = if delivered { 0 } else { PAUSE_MS.0 };
-            shared.runtime.sleep(Duration::from_millis(interval.clamp(shortest, PAUSE_MS.1))).await;
+            state.runtime.sleep(Duration::from_millis(interval.clamp(shortest, PAUSE_MS.1))).await;
         }
     }
 }

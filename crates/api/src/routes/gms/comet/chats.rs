@@ -43,7 +43,7 @@ impl Line {
 
 /// Handles a message that a client published to a service's channel.
 pub async fn publish(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     line: &Line,
     service: &str,
     data: &Value,
@@ -57,33 +57,33 @@ pub async fn publish(
         Err(problem) => return line.send(&Answer::default().rejected_in_chat(&problem)),
     };
     let operation = form.get("operation").unwrap_or_default().to_owned();
-    let key = Key(Some(shared.draw_id().0));
+    let key = Key(Some(state.draw_id().0));
     if operation == "requestChat" {
-        return match begin(shared, service, &form, address, key).await {
+        return match begin(state, service, &form, address, key).await {
             Ok((chat, answer)) => {
                 line.send(&answer);
-                follow(shared, line, chat, answer.next_position, false);
+                follow(state, line, chat, answer.next_position, false);
             }
             Err(problem) => line.send(&Answer::default().rejected(&problem)),
         };
     }
-    let chat = match Chat::open(shared, form.get("secureKey")) {
+    let chat = match Chat::open(state, form.get("secureKey")) {
         Ok(chat) => chat,
         Err(problem) => return line.send(&Answer::default().rejected(&problem)),
     };
-    in_chat(shared, line, chat, &operation, form, key).await;
+    in_chat(state, line, chat, &operation, form, key).await;
 }
 
 /// Handles an operation in an existing conversation.
-async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str, mut form: Form, key: Key) {
+async fn in_chat(state: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str, mut form: Form, key: Key) {
     let from = form.position().and_then(|position| u64::try_from(position).ok());
     if operation == "requestNotifications" {
         if form.data().next().is_some() {
             // Clients resend or update their userdata with this operation, and expect no response to the
             // update.
-            let _ = operations::perform(shared, &chat, Operation::UpdateData, &form, &key).await;
+            let _ = operations::perform(state, &chat, Operation::UpdateData, &form, &key).await;
         }
-        return follow(shared, line, chat, from.unwrap_or(1), true);
+        return follow(state, line, chat, from.unwrap_or(1), true);
     }
     let Some(operation) = Operation::of(operation) else {
         return line.send(&chat.answer(from.unwrap_or(1)).rejected(&Code::NotFound.into()));
@@ -93,19 +93,19 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
         if !line.client.follows(chat.session) {
             let from = match from {
                 Some(from) => from,
-                None => chat.standing(shared).await.map_or(1, |answer| answer.next_position),
+                None => chat.standing(state).await.map_or(1, |answer| answer.next_position),
             };
-            follow(shared, line, chat.clone(), from, false);
+            follow(state, line, chat.clone(), from, false);
         }
         form.forget_position();
     }
-    match perform(shared, &chat, operation, &form, &key).await {
+    match perform(state, &chat, operation, &form, &key).await {
         Ok(answer) if reads => line.send(&answer),
         Ok(answer) if operation == Operation::Disconnect => {
             // If the customer left a message for an agent to answer later, the conversation stays open after
             // the disconnect. No event will then tell the client that the chat has ended, so send the
             // response directly.
-            if !chat.standing(shared).await.is_ok_and(|now| now.chat_ended) {
+            if !chat.standing(state).await.is_ok_and(|now| now.chat_ended) {
                 line.client.cancel_chat(chat.session);
                 line.send(&answer);
             }
@@ -117,61 +117,61 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
 }
 
 async fn begin(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     service: &str,
     form: &Form,
     address: Option<IpAddr>,
     key: Key,
 ) -> Result<(Chat, Answer), Problem> {
-    let began = shared.runtime.monotonic();
+    let began = state.runtime.monotonic();
     loop {
-        match operations::begin(shared, service, form, address, key.clone()).await {
-            Err(problem) if should_retry(shared, &problem, began) => shared.runtime.sleep(RETRY_DELAY).await,
+        match operations::begin(state, service, form, address, key.clone()).await {
+            Err(problem) if should_retry(state, &problem, began) => state.runtime.sleep(RETRY_DELAY).await,
             done => return done,
         }
     }
 }
 
 async fn perform(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     chat: &Chat,
     operation: Operation,
     form: &Form,
     key: &Key,
 ) -> Result<Answer, Problem> {
-    let began = shared.runtime.monotonic();
+    let began = state.runtime.monotonic();
     loop {
-        match operations::perform(shared, chat, operation, form, key).await {
-            Err(problem) if should_retry(shared, &problem, began) => shared.runtime.sleep(RETRY_DELAY).await,
+        match operations::perform(state, chat, operation, form, key).await {
+            Err(problem) if should_retry(state, &problem, began) => state.runtime.sleep(RETRY_DELAY).await,
             done => return done,
         }
     }
 }
 
-fn should_retry(shared: &ApiState, problem: &Problem, began: u64) -> bool {
-    let is_late = shared.runtime.monotonic().saturating_sub(began) > RETRY_FOR_NANOS;
-    problem.code.spec().status == 503 && !is_late && !shared.streams.has_ended()
+fn should_retry(state: &ApiState, problem: &Problem, began: u64) -> bool {
+    let is_late = state.runtime.monotonic().saturating_sub(began) > RETRY_FOR_NANOS;
+    problem.code.spec().status == 503 && !is_late && !state.streams.has_ended()
 }
 
 /// Pushes a conversation's events to the client, starting at position `from`. With `at_once`, the first
 /// notification is sent even without events.
-fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
+fn follow(state: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
     let Some(stop) = line.client.begin_chat(chat.session) else {
         return line.send(&chat.answer(from).rejected(&Code::TooMany.into()));
     };
-    let shared = Arc::clone(shared);
+    let state = Arc::clone(state);
     let line = line.clone();
-    let runtime = Arc::clone(&shared.runtime);
+    let runtime = Arc::clone(&state.runtime);
     runtime.spawn(Box::pin(async move {
         let session = chat.session;
         tokio::select! {
             biased;
             () = stop.cancelled() => return,
-            () = line.client.account.clone().scope(push_events(&shared, &line, &chat, from, at_once)) => {}
-            () = line.client.falls_silent(&shared) => RouteState::of(&shared).comet.forget(&line.client),
+            () = line.client.account.clone().scope(push_events(&state, &line, &chat, from, at_once)) => {}
+            () = line.client.falls_silent(&state) => RouteState::of(&state).comet.forget(&line.client),
             // This node is draining. The client must handshake again at another node.
-            () = shared.streams.requests.turn(&*shared.runtime, shared.runtime.random()) => {
-                RouteState::of(&shared).comet.forget(&line.client);
+            () = state.streams.requests.turn(&*state.runtime, state.runtime.random()) => {
+                RouteState::of(&state).comet.forget(&line.client);
             }
         }
         line.client.end_chat(session, &stop);
@@ -179,7 +179,7 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: b
 }
 
 /// Sends the stored events page by page, and then sends live events until the chat ends.
-async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: u64, mut at_once: bool) {
+async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: u64, mut at_once: bool) {
     let mut rest = None;
     loop {
         let read = if let Some(page) = rest.take() {
@@ -187,7 +187,7 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
         } else {
             // A long transcript is read only as fast as the client consumes it.
             line.client.caught_up().await;
-            chat.page(shared, position::seen(from)).await
+            chat.page(state, position::seen(from)).await
         };
         let mut page = match read {
             Ok(page) => page,
@@ -196,13 +196,13 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
                 if problem.code.spec().status != 503 {
                     return line.send(&chat.answer(from).rejected(&problem));
                 }
-                shared.runtime.sleep(RETRY_DELAY).await;
+                state.runtime.sleep(RETRY_DELAY).await;
                 continue;
             }
         };
         // Split the page, because a socket's buffer grows to fit the largest frame and never shrinks.
         rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
-        let (messages, next) = events::shown(&page, chat.party, from, shared.runtime.now());
+        let (messages, next) = events::shown(&page, chat.party, from, state.runtime.now());
         let chat_ended = !page.more && chat.is_over(&page);
         if at_once || chat_ended || !messages.is_empty() {
             line.send(&Answer { messages, chat_ended, ..chat.answer(next) });
@@ -215,8 +215,8 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
         if !page.more {
             drop(page.events);
             let subscription = Subscription { cast: Cast(page.voices), from, has_ended: false };
-            let follower = Follower::new(Arc::clone(shared), chat.who(), chat.session, page.next);
-            return subscription.run(shared, line, chat, follower).await;
+            let follower = Follower::new(Arc::clone(state), chat.who(), chat.session, page.next);
+            return subscription.run(state, line, chat, follower).await;
         }
     }
 }
@@ -229,19 +229,19 @@ struct Subscription {
 }
 
 impl Subscription {
-    async fn run(mut self, shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
+    async fn run(mut self, state: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
         while !self.has_ended {
             let messages = match follower.next().await {
-                Ok(News::Events(events)) => self.events(&events, chat, shared),
+                Ok(News::Events(events)) => self.events(&events, chat, state),
                 Ok(News::Typing { party, on, .. }) => {
                     self.cast.types_now(party, on);
                     let last = position::seen(self.from);
-                    self.typing(last, chat, shared)
+                    self.typing(last, chat, state)
                 }
                 Ok(News::Ended { resume }) => {
                     self.has_ended = !resume;
                     if resume {
-                        return RouteState::of(shared).comet.forget(&line.client);
+                        return RouteState::of(state).comet.forget(&line.client);
                     }
                     Vec::new()
                 }
@@ -250,7 +250,7 @@ impl Subscription {
                     if problem.code.spec().status != 503 {
                         return line.send(&chat.answer(self.from).rejected(&problem));
                     }
-                    shared.runtime.sleep(RETRY_DELAY).await;
+                    state.runtime.sleep(RETRY_DELAY).await;
                     continue;
                 }
             };
@@ -260,7 +260,7 @@ impl Subscription {
         }
     }
 
-    fn events(&mut self, events: &[Arc<Event>], chat: &Chat, shared: &ApiState) -> Vec<Message> {
+    fn events(&mut self, events: &[Arc<Event>], chat: &Chat, state: &ApiState) -> Vec<Message> {
         let mut messages = Vec::new();
         for event in events {
             self.cast.learn(event);
@@ -268,15 +268,15 @@ impl Subscription {
             self.has_ended |= ends(event, chat);
         }
         if let Some(last) = events.last() {
-            messages.extend(self.typing(last.seq, chat, shared));
+            messages.extend(self.typing(last.seq, chat, state));
         }
         messages
     }
 
-    fn typing(&mut self, last: Seq, chat: &Chat, shared: &ApiState) -> Vec<Message> {
+    fn typing(&mut self, last: Seq, chat: &Chat, state: &ApiState) -> Vec<Message> {
         let typing = position::typing(self.from, last, self.cast.types(chat.party).is_some());
         self.from = typing.next;
-        let shown = typing.shown.map(|shown| self.cast.typing(chat.party, shown, shared.runtime.now()));
+        let shown = typing.shown.map(|shown| self.cast.typing(chat.party, shown, state.runtime.now()));
         shown.into_iter().collect()
     }
 }

@@ -327,12 +327,12 @@ impl Client {
     }
 
     /// Completes when the client expires.
-    pub async fn falls_silent(&self, shared: &ApiState) {
+    pub async fn falls_silent(&self, state: &ApiState) {
         loop {
-            match self.expires_in(shared.runtime.monotonic()) {
+            match self.expires_in(state.runtime.monotonic()) {
                 Some(0) => return,
                 left => {
-                    shared
+                    state
                         .runtime
                         .sleep(Duration::from_nanos(left.unwrap_or(EXPIRY_NANOS).max(1_000_000)))
                         .await

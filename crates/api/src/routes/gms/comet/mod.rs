@@ -45,21 +45,17 @@ pub fn is_comet(rest: &str) -> bool {
 
 /// Handles a request.
 pub async fn answer(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     (center, rest): (&Center, &str),
     mut parts: Parts,
     body: Body,
 ) -> Result<Response, Problem> {
     let old = upstream::of(center, None);
-    let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
+    let Ok(Address(address)) = Address::from_request_parts(&mut parts, state).await;
     if parts.headers.contains_key(header::UPGRADE) {
         // Reject WebSockets if there is an upstream server, because the bridge needs the headers and cookies
         // of a polling handshake. Clients then fall back to polling.
-        return if old.is_some() {
-            Err(Code::NotFound.into())
-        } else {
-            upgrade(shared, parts, address).await
-        };
+        return if old.is_some() { Err(Code::NotFound.into()) } else { upgrade(state, parts, address).await };
     }
     let body = buffer::read(body, WIRE_BYTES).await?;
     let envelope = envelope::open(&parts, &body)?;
@@ -68,21 +64,21 @@ pub async fn answer(
     let begins = protocol::begins(&messages.list);
     let is_foreign = !begins && protocol::sender(&messages.list).is_some_and(|id| !Clients::is_ours(id));
     // Forward requests for a session that the upstream server created, unless they refer to a Holdfast chat.
-    if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(shared, &messages.list)) {
+    if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(state, &messages.list)) {
         drop(messages);
         return upstream::forward(old, rest, &parts, body).await;
     }
-    if let Some(request) = relay::Request::of(shared, &messages.list, address) {
+    if let Some(request) = relay::Request::of(state, &messages.list, address) {
         drop(messages);
-        if let Some(answers) = request.send(shared).await {
+        if let Some(answers) = request.send(state).await {
             return Ok(envelope::response(&answers, envelope.callback, None));
         }
         messages = protocol::messages(&envelope.text)?;
     }
-    let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, shared.runtime.random()));
-    let answers = dispatch(shared, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
+    let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, state.runtime.random()));
+    let answers = dispatch(state, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
     let mut response = envelope::response(&answers, envelope.callback, cookie.flatten());
-    if protocol::is_unavailable(shared) {
+    if protocol::is_unavailable(state) {
         // A new connection lets the load balancer choose another node.
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
     }
@@ -90,28 +86,28 @@ pub async fn answer(
 }
 
 async fn upgrade(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     mut parts: Parts,
     address: Option<IpAddr>,
 ) -> Result<Response, Problem> {
     let upgrade =
-        WebSocketUpgrade::from_request_parts(&mut parts, shared).await.map_err(|_| Code::UpgradeRequired)?;
-    Ok(accept(upgrade, Arc::clone(shared), move |socket, shared| socket::serve(shared, socket, address)))
+        WebSocketUpgrade::from_request_parts(&mut parts, state).await.map_err(|_| Code::UpgradeRequired)?;
+    Ok(accept(upgrade, Arc::clone(state), move |socket, state| socket::serve(state, socket, address)))
 }
 
 /// The replies to the messages of a request. If one of them is a poll, waits for news.
-async fn dispatch(shared: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) -> Vec<String> {
+async fn dispatch(state: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) -> Vec<String> {
     let mut answers: Vec<String> = Vec::new();
     let mut poll = None;
     for message in &messages.list {
-        match protocol::dispatch(shared, message, caller).await {
+        match protocol::dispatch(state, message, caller).await {
             Reply::Now(answer) => answers.push(answer.to_string()),
             Reply::Poll(asked) => poll = Some(asked),
         }
     }
     drop(messages);
     if let Some(poll) = poll {
-        wait(shared, poll, !answers.is_empty(), &mut answers).await;
+        wait(state, poll, !answers.is_empty(), &mut answers).await;
     }
     answers
 }
@@ -126,10 +122,10 @@ impl Drop for Open<'_> {
 }
 
 /// Waits for messages until the poll times out, then appends them and the poll's response to `answers`.
-async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut Vec<String>) {
+async fn wait(state: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut Vec<String>) {
     let client = Arc::clone(&poll.client);
     let number = client.opened();
-    let _open = Open(&client, shared);
+    let _open = Open(&client, state);
     let mut news = client.news();
     let come = async {
         while !client.has_news() && client.is_newest(number) && !client.has_ended() {
@@ -141,10 +137,10 @@ async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut V
         tokio::select! {
             biased;
             () = come => {}
-            () = shared.runtime.sleep(Duration::from_secs(POLL_SECONDS)) => {}
+            () = state.runtime.sleep(Duration::from_secs(POLL_SECONDS)) => {}
             // End the session, because after a successful reply the client would immediately poll this node
             // again.
-            () = shared.streams.ended() => RouteState::of(shared).comet.forget(&client),
+            () = state.streams.ended() => RouteState::of(state).comet.forget(&client),
         }
     }
     // A poll that a newer one has replaced returns no messages.

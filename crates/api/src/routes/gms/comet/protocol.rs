@@ -111,29 +111,29 @@ pub fn begins(messages: &[Value]) -> bool {
 }
 
 /// Handles one message.
-pub async fn dispatch(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
+pub async fn dispatch(state: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
     let mut answer = reply_to(channel, &message["id"]);
     if channel == "/meta/handshake" {
-        return Reply::Now(handshake(shared, message, caller, answer));
+        return Reply::Now(handshake(state, message, caller, answer));
     }
     if channel.is_empty() {
         return Reply::Now(failed(answer, "400::channel_missing"));
     }
-    RouteState::of(shared).comet.sweep(shared.runtime.monotonic());
-    let known = message["clientId"].as_str().and_then(|id| RouteState::of(shared).comet.find(id));
+    RouteState::of(state).comet.sweep(state.runtime.monotonic());
+    let known = message["clientId"].as_str().and_then(|id| RouteState::of(state).comet.find(id));
     let Some(client) = known.filter(|client| !client.has_ended()) else {
         return Reply::Now(unknown(answer));
     };
-    if let Some(url) = bridge::target(shared, channel, message) {
-        let reply = bridge::forward(shared, &client, (&url, channel), message).await;
+    if let Some(url) = bridge::target(state, channel, message) {
+        let reply = bridge::forward(state, &client, (&url, channel), message).await;
         return Reply::Now(reply.unwrap_or_else(|_| failed(answer, "503::upstream_unavailable")));
     }
     match channel {
-        "/meta/connect" => return connect(shared, client, message, answer),
+        "/meta/connect" => return connect(state, client, message, answer),
         "/meta/disconnect" => {
-            bridge::disconnect(shared, &client, message).await;
-            RouteState::of(shared).comet.forget(&client);
+            bridge::disconnect(state, &client, message).await;
+            RouteState::of(state).comet.forget(&client);
         }
         "/meta/subscribe" | "/meta/unsubscribe" => {
             answer.insert("subscription".into(), message["subscription"].clone());
@@ -141,7 +141,7 @@ pub async fn dispatch(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_
         _ => {
             if let Some(service) = channel.strip_prefix(CHAT_CHANNEL) {
                 let line = Line { client, channel: channel.to_owned() };
-                chats::publish(shared, &line, service, &message["data"], caller.address).await;
+                chats::publish(state, &line, service, &message["data"], caller.address).await;
             }
         }
     }
@@ -160,35 +160,35 @@ fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
     answer
 }
 
-fn connect(shared: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
+fn connect(state: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
     if let Some(batch) = message["ext"]["ack"].as_u64() {
         client.received(batch);
     }
     let at_once = message["advice"]["timeout"] == 0;
     if client.may_have_missed(at_once) {
-        RouteState::of(shared).comet.forget(&client);
+        RouteState::of(state).comet.forget(&client);
         return Reply::Now(unknown(answer));
     }
     Reply::Poll(Poll { client, at_once, answer })
 }
 
 fn handshake(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     message: &Value,
     caller: Caller<'_>,
     mut answer: Map<String, Value>,
 ) -> Value {
-    if is_unavailable(shared) {
+    if is_unavailable(state) {
         return retry_handshake(answer, "503::node_unavailable");
     }
     let wanted = &message["ext"]["ack"];
     let acknowledges = *wanted == true || wanted["enabled"] == true;
     let credentials = caller.headers.map(|headers| bridge::credentials(headers, message));
-    let Some(client) = RouteState::of(shared).comet.begin(&*shared.runtime, acknowledges, credentials) else {
+    let Some(client) = RouteState::of(state).comet.begin(&*state.runtime, acknowledges, credentials) else {
         return retry_handshake(answer, "503::too_many_clients");
     };
     if caller.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
-        bridge::open_for_user(shared, &client);
+        bridge::open_for_user(state, &client);
     }
     answer.insert("successful".into(), true.into());
     answer.insert("version".into(), "1.0".into());
@@ -204,8 +204,8 @@ fn handshake(
 }
 
 /// Whether this node is draining or isolated. Such a node would end a new Bayeux session at once.
-pub fn is_unavailable(shared: &ApiState) -> bool {
-    shared.streams.requests.is_draining() || shared.streams.has_ended()
+pub fn is_unavailable(state: &ApiState) -> bool {
+    state.streams.requests.is_draining() || state.streams.has_ended()
 }
 
 fn retry_handshake(mut answer: Map<String, Value>, error: &str) -> Value {

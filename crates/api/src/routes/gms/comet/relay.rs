@@ -40,8 +40,8 @@ pub(super) struct Request {
 
 impl Request {
     /// Builds a request to relay. Returns `None` if no other node holds the sender's Bayeux session.
-    pub(super) fn of(shared: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
-        let relay = RouteState::of(shared).comet.relay()?;
+    pub(super) fn of(state: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
+        let relay = RouteState::of(state).comet.relay()?;
         let sender = protocol::sender(messages)?;
         if sender.starts_with(&prefix_of(relay.me())) || protocol::begins(messages) {
             return None;
@@ -52,22 +52,22 @@ impl Request {
 
     /// Sends the request to the node that holds the Bayeux session. Returns the replies, or `None` if the
     /// node does not respond.
-    pub(super) async fn send(self, shared: &ApiState) -> Option<Vec<String>> {
-        let relay = RouteState::of(shared).comet.relay()?;
+    pub(super) async fn send(self, state: &ApiState) -> Option<Vec<String>> {
+        let relay = RouteState::of(state).comet.relay()?;
         tokio::select! {
             answer = relay.ask(&self.node, self.body) => serde_json::from_slice(&answer?).ok(),
-            () = shared.runtime.sleep(TIMEOUT) => None,
-            () = shared.streams.ended() => None,
+            () = state.runtime.sleep(TIMEOUT) => None,
+            () = state.streams.ended() => None,
         }
     }
 }
 
 /// Handles a request that another node has relayed.
-pub async fn answer_relayed(shared: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
+pub async fn answer_relayed(state: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
     let memory = protocol::reserve(request).ok()?;
     let (list, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;
     let messages = Messages { list, _memory: memory };
-    serde_json::to_vec(&super::dispatch(shared, messages, Caller { address, headers: None }).await)
+    serde_json::to_vec(&super::dispatch(state, messages, Caller { address, headers: None }).await)
         .ok()
         .map(Bytes::from)
 }

@@ -29,11 +29,11 @@ struct Socket {
 }
 
 /// Serves a socket until it closes.
-pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
-    let jitter = shared.runtime.random();
+pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
+    let jitter = api.runtime.random();
     let mut state = Socket::default();
     let caller = Caller { address, headers: None };
-    let first_poll_by = shared.runtime.monotonic() + SILENT_AFTER * 1_000_000;
+    let first_poll_by = api.runtime.monotonic() + SILENT_AFTER * 1_000_000;
     let end = loop {
         let mut frames = Vec::new();
         let by = state.poll.as_ref().map(|(_, by)| *by);
@@ -41,7 +41,7 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
         tokio::select! {
             frame = wire.next() => match frame {
                 Some(Ok(Message::Text(text))) => {
-                    if let Err(problem) = state.receive(&shared, &text, caller, &mut frames).await {
+                    if let Err(problem) = state.receive(&api, &text, caller, &mut frames).await {
                         break if problem.code == Code::Busy { End::Resume } else { End::Protocol };
                     }
                 }
@@ -49,33 +49,33 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
                 Some(Ok(_)) => {}
             },
             () = state.news() => {}
-            () = sleep_until(&shared, by) => {}
+            () = sleep_until(&api, by) => {}
             // The first poll is overdue. Close the socket, so that an anonymous client cannot hold the
             // connection forever.
-            () = sleep_until(&shared, unused_by) => break End::Protocol,
-            () = shared.streams.ended() => break End::Resume,
-            () = shared.streams.sockets.turn(&*shared.runtime, jitter) => break End::Resume,
+            () = sleep_until(&api, unused_by) => break End::Protocol,
+            () = api.streams.ended() => break End::Resume,
+            () = api.streams.sockets.turn(&*api.runtime, jitter) => break End::Resume,
         }
-        state.flush(&shared, &mut frames);
-        if let Err(end) = socket::write(&mut wire, &mut frames, &shared).await {
+        state.flush(&api, &mut frames);
+        if let Err(end) = socket::write(&mut wire, &mut frames, &api).await {
             break end;
         }
     };
     if let Some((client, _)) = &state.client {
-        client.closed(&*shared.runtime);
+        client.closed(&*api.runtime);
         if end == End::Resume {
-            RouteState::of(&shared).comet.forget(client);
+            RouteState::of(&api).comet.forget(client);
         }
     }
-    socket::close(&mut wire, end, &shared).await;
+    socket::close(&mut wire, end, &api).await;
 }
 
 /// Completes at the monotonic time `by`, or never if `by` is `None`.
-async fn sleep_until(shared: &ApiState, by: Option<u64>) {
+async fn sleep_until(state: &ApiState, by: Option<u64>) {
     match by {
         Some(by) => {
-            let left = by.saturating_sub(shared.runtime.monotonic());
-            shared.runtime.sleep(Duration::from_nanos(left)).await;
+            let left = by.saturating_sub(state.runtime.monotonic());
+            state.runtime.sleep(Duration::from_nanos(left)).await;
         }
         None => std::future::pending().await,
     }
@@ -103,20 +103,20 @@ impl Socket {
     /// Handles the messages of one frame.
     async fn receive(
         &mut self,
-        shared: &Arc<ApiState>,
+        state: &Arc<ApiState>,
         text: &str,
         caller: Caller<'_>,
         frames: &mut Vec<Message>,
     ) -> Result<(), Problem> {
         let messages = protocol::messages(text.as_bytes())?;
         for message in &messages.list {
-            self.handle_reply(shared, protocol::dispatch(shared, message, caller).await, frames);
+            self.handle_reply(state, protocol::dispatch(state, message, caller).await, frames);
         }
         Ok(())
     }
 
     /// Sends an immediate reply, or holds a poll.
-    fn handle_reply(&mut self, shared: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
+    fn handle_reply(&mut self, state: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
         match reply {
             Reply::Now(answer) => frames.push(list(&[answer.to_string()])),
             Reply::Poll(poll) => {
@@ -124,11 +124,11 @@ impl Socket {
                     self.client.as_ref().is_some_and(|(client, _)| Arc::ptr_eq(client, &poll.client));
                 if !is_known {
                     let before = self.client.replace((Arc::clone(&poll.client), poll.client.news()));
-                    before.into_iter().for_each(|(before, _)| before.closed(&*shared.runtime));
+                    before.into_iter().for_each(|(before, _)| before.closed(&*state.runtime));
                     poll.client.opened();
                 }
                 let wait = if poll.at_once { 0 } else { POLL_SECONDS * 1_000_000_000 };
-                self.poll = Some((poll, shared.runtime.monotonic() + wait));
+                self.poll = Some((poll, state.runtime.monotonic() + wait));
             }
         }
     }
@@ -143,13 +143,13 @@ impl Socket {
     }
 
     /// Adds the frames that are due now.
-    fn flush(&mut self, shared: &ApiState, frames: &mut Vec<Message>) {
+    fn flush(&mut self, state: &ApiState, frames: &mut Vec<Message>) {
         let Some((client, _)) = &self.client else { return };
         let has_news = client.has_news();
         if has_news && !client.acknowledges() {
             push_lists(&client.take().0, frames);
         }
-        let is_due = |by: u64| by <= shared.runtime.monotonic();
+        let is_due = |by: u64| by <= state.runtime.monotonic();
         let answers = client.has_ended() || (has_news && client.acknowledges());
         if let Some((poll, _)) = self.poll.take_if(|(_, by)| answers || is_due(*by)) {
             let (mut messages, batch) = client.take();

@@ -29,7 +29,7 @@ struct Absence {
 #[utoipa::path(put, path = "/v1/agents/me/away", tag = "agents", request_body = Absence,
     responses((status = 204)))]
 async fn set_absence(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Body(body): Body<Absence>,
@@ -40,7 +40,7 @@ async fn set_absence(
     let until = body.until.map(|text| time::parse(&text).ok_or_else(invalid)).transpose()?;
     // The row records the configured absence, which another node may just have changed.
     roster.refresh_center().await;
-    let until = until.filter(|until| *until > shared.runtime.now()).map(|until| Moment(until).to_string());
+    let until = until.filter(|until| *until > state.runtime.now()).map(|until| Moment(until).to_string());
     roster.set_away_until(agent.clone(), until).await?;
     Ok(StatusCode::NO_CONTENT)
 }

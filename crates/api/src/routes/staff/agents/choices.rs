@@ -180,11 +180,11 @@ fn steps<'a>(center: &'a Center, service: &Service) -> Vec<StepChoice<'a>> {
         ("agents" = Option<String>, Query, description = "`none` omits them; see `GET /v1/colleagues`"),
         ("unless" = Option<String>, Query, description = "With `agents=none`: the client's `revision`")),
     responses((status = 200, body = Choices), (status = 204, description = "That revision is current")))]
-async fn list(shared: SharedState, roster: Roster, caller: Caller, params: Params) -> Response {
-    let center = shared.center();
+async fn list(state: SharedState, roster: Roster, caller: Caller, params: Params) -> Response {
+    let center = state.center();
     let units = caller.units();
     if params.text("agents") != Some("none") {
-        let index = roster.availability(&shared).await;
+        let index = roster.availability(&state).await;
         let agents =
             center.agents.iter().filter(|(_, agent)| agent.units.iter().any(|it| units.contains(it)));
         let agents = agents.map(|(id, agent)| AgentChoice::new(id, agent, &index)).collect();

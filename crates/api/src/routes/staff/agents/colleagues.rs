@@ -111,13 +111,13 @@ struct Entries(Arc<Center>, Vec<Entry>);
 pub(crate) struct Directory(tokio::sync::Mutex<Option<Arc<Entries>>>);
 
 impl Entries {
-    async fn current(shared: &ApiState) -> Result<Arc<Self>, Problem> {
-        let mut cached = RouteState::of(shared).directory.0.lock().await;
-        let center = shared.center();
+    async fn current(state: &ApiState) -> Result<Arc<Self>, Problem> {
+        let mut cached = RouteState::of(state).directory.0.lock().await;
+        let center = state.center();
         if let Some(entries) = cached.as_ref().filter(|entries| Arc::ptr_eq(&entries.0, &center)) {
             return Ok(Arc::clone(entries));
         }
-        let entries = shared.blocking(move || Self::new(center)).await?;
+        let entries = state.blocking(move || Self::new(center)).await?;
         Ok(Arc::clone(cached.insert(Arc::new(entries))))
     }
 
@@ -172,7 +172,7 @@ impl Entries {
         ("cursor" = Option<String>, Query)),
     responses((status = 200, body = ColleaguePage)))]
 async fn list_colleagues(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     params: Params,
@@ -180,8 +180,8 @@ async fn list_colleagues(
     let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX);
     let skipped: usize = params.number("cursor")?.unwrap_or(0);
     let has_availability = params.choice("availability", &FLAG)? == Some(true);
-    let index = roster.availability(&shared).await;
-    let entries = Entries::current(&shared).await?;
+    let index = roster.availability(&state).await;
+    let entries = Entries::current(&state).await?;
     let center = &*entries.0;
     let found = entries.find(caller.units(), &params);
     let is_last = |&(id, is_exact): &(&AgentId, bool)| {

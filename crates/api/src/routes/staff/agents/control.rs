@@ -43,14 +43,14 @@ struct SetBusy {
 #[utoipa::path(post, path = "/v1/agents/{agent}/state", tag = "agents", request_body = bodies::State,
     responses((status = 200, body = Written)))]
 async fn set_agent_state(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path(name): Path<String>,
     key: Key,
     Body(body): Body<bodies::State>,
 ) -> Result<Response, Problem> {
-    let id = key.id(&shared, body.id.as_deref())?;
+    let id = key.id(&state, body.id.as_deref())?;
     let ready = acts::state(Some(&body.state))?;
     let reason = body.reason.map(|reason| line(&reason).into_owned());
     let result = async {
@@ -61,7 +61,7 @@ async fn set_agent_state(
     }
     .await;
     let whom: String = name.chars().take(holdfast_base::limits::AGENT_NAME_MAX).collect();
-    shared.audit_access(&caller.event("agent_state").object(whom).detail(&body.state), result.is_ok());
+    state.audit_access(&caller.event("agent_state").object(whom).detail(&body.state), result.is_ok());
     Ok(Json(Written::new(&id, None, &result?)).into_response())
 }
 
@@ -72,7 +72,7 @@ async fn set_agent_state(
 #[utoipa::path(put, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", request_body = SetBusy,
     responses((status = 200, body = Written)))]
 async fn set_busy(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path((name, work)): Path<(String, String)>,
@@ -81,7 +81,7 @@ async fn set_busy(
 ) -> Result<Response, Problem> {
     caller.rights().require(Permission::ReportWork)?;
     let agent = find(&roster, &caller, &name)?;
-    let id = key.id(&shared, body.id.as_deref())?;
+    let id = key.id(&state, body.id.as_deref())?;
     let scoped = scoped(&caller, &format!("busy/{work}"), &id);
     let act = AgentAct::SetBusy { work, weight: body.weight, ttl: u64::from(body.ttl_s) * 1_000 };
     let receipt = ask(&roster, agent, scoped, act).await?;
@@ -93,14 +93,14 @@ async fn set_busy(
 /// For API keys. It also succeeds if the work has already ended.
 #[utoipa::path(delete, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", responses((status = 204)))]
 async fn end_busy(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path((name, work)): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     caller.rights().require(Permission::ReportWork)?;
     let agent = find(&roster, &caller, &name)?;
-    ask(&roster, agent, shared.draw_id(), AgentAct::EndBusy { work }).await?;
+    ask(&roster, agent, state.draw_id(), AgentAct::EndBusy { work }).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 

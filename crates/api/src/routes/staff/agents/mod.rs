@@ -54,24 +54,24 @@ struct AgentStatus<'a> {
 
 /// Get the agent's state, offers and sessions
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", responses((status = 200, body = AgentStatus)))]
-async fn show(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
+async fn show(state: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
     let summary = roster.agent(agent.clone()).await?;
-    Ok(Json(snapshot(&shared, &caller.acting(Permission::Connect)?, &summary).await).into_response())
+    Ok(Json(snapshot(&state, &caller.acting(Permission::Connect)?, &summary).await).into_response())
 }
 
 /// Set the agent's availability
 #[utoipa::path(post, path = "/v1/agents/me/state", tag = "agents", request_body = bodies::State,
     responses((status = 200, body = Written)))]
 async fn state(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     key: Key,
     Body(body): Body<bodies::State>,
 ) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
-    let id = key.id(&shared, body.id.as_deref())?;
+    let id = key.id(&state, body.id.as_deref())?;
     let act = AgentAct::State {
         ready: acts::state(Some(&body.state))?,
         reason: body.reason.map(|reason| line(&reason).into_owned()),
@@ -88,7 +88,7 @@ async fn state(
     params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query)),
     responses((status = 200, body = AgentStatus)))]
 async fn events(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     params: Params,
@@ -98,17 +98,17 @@ async fn events(
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
     let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
     let _attached = Attached { roster: roster.clone(), agent: agent.clone(), mailbox: mailbox.clone() };
-    let mut summary = roster.present(&shared, agent.clone(), device.to_owned(), mailbox).await?;
+    let mut summary = roster.present(&state, agent.clone(), device.to_owned(), mailbox).await?;
     // The seq restarts at 1 with each working day, so any other value is a change.
     if summary.seq == from && wait > 0 {
         tokio::select! {
             () = next_change(&mut inbox) => {}
-            () = shared.streams.ended() => {}
-            () = shared.runtime.sleep(Duration::from_secs(wait)) => {}
+            () = state.streams.ended() => {}
+            () = state.runtime.sleep(Duration::from_secs(wait)) => {}
         }
         summary = roster.agent(agent.clone()).await?;
     }
-    Ok(Json(snapshot(&shared, &caller.acting(Permission::Connect)?, &summary).await).into_response())
+    Ok(Json(snapshot(&state, &caller.acting(Permission::Connect)?, &summary).await).into_response())
 }
 
 /// Alerts are repeated, and do not change the status.
@@ -129,7 +129,7 @@ impl Drop for Attached {
     }
 }
 
-async fn snapshot<'a>(shared: &Arc<ApiState>, who: &Principal, summary: &'a AgentSummary) -> AgentStatus<'a> {
+async fn snapshot<'a>(state: &Arc<ApiState>, who: &Principal, summary: &'a AgentSummary) -> AgentStatus<'a> {
     let mut offers = Vec::new();
     let mut sessions = Vec::new();
     for (reservation, held) in &summary.held {
@@ -137,7 +137,7 @@ async fn snapshot<'a>(shared: &Arc<ApiState>, who: &Principal, summary: &'a Agen
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
                 let about =
-                    jobs::about(Arc::clone(shared), who.clone(), held.session, held.terms.purpose).await;
+                    jobs::about(Arc::clone(state), who.clone(), held.session, held.terms.purpose).await;
                 offers.push(agent_side::offer(*reservation, held, about.as_ref()));
             }
             Stage::Reserved => {}

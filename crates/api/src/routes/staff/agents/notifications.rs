@@ -80,9 +80,9 @@ struct OwnNotifications {
 /// Show how the caller is notified
 #[utoipa::path(get, path = "/v1/agents/me/notifications", tag = "agents",
     responses((status = 200, body = OwnNotifications)))]
-async fn show_notifications(shared: SharedState, caller: Caller) -> Result<Json<OwnNotifications>, Problem> {
+async fn show_notifications(state: SharedState, caller: Caller) -> Result<Json<OwnNotifications>, Problem> {
     let quiet_hours = caller.notifications(|row| row.quiet.as_ref().map(QuietHours::of)).await?;
-    let push_key = hosts(&shared.center()).and_then(|_| caller.push_key());
+    let push_key = hosts(&state.center()).and_then(|_| caller.push_key());
     Ok(Json(OwnNotifications { quiet_hours, push_key }))
 }
 
@@ -123,12 +123,12 @@ struct StaffSubscription {
 #[utoipa::path(put, path = "/v1/agents/me/push", tag = "agents", request_body = StaffSubscription,
     responses((status = 204)))]
 async fn subscribe_staff_device(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Body(body): Body<StaffSubscription>,
 ) -> Result<StatusCode, Problem> {
     let (agent, name) = caller.agent()?;
-    let center = shared.center();
+    let center = state.center();
     let off =
         || Problem::malformed("endpoint", "Push notifications for staff require `accounts.staff_push`.");
     let allowed = hosts(&center).ok_or_else(off)?;

@@ -25,7 +25,7 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/agents/me/ws", tag = "agents", params(("watches" = Option<usize>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
 async fn socket(
-    shared: SharedState,
+    state: SharedState,
 
     caller: Caller,
     params: Params,
@@ -34,5 +34,5 @@ async fn socket(
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let watches = params.number("watches")?.unwrap_or(0);
     let peer = Peer::of_staff(&caller, watches)?;
-    Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, Seq(0))))
+    Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, peer, Seq(0))))
 }

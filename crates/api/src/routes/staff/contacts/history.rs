@@ -87,7 +87,7 @@ async fn add_contact_item(
     Body(body): Body<AddItem>,
 ) -> Result<Json<ItemWritten>, Problem> {
     user.staff.rights().require(Permission::AddItems)?;
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let unit = user.unit(body.unit.as_deref())?;
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
     let identifiers = input.required_identifiers(&body.identifiers)?;

@@ -92,7 +92,7 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let request = Request { query: query.clone(), from, to, after, limit, bounded, ..Request::default() };
     let search = user.item_search(params, request).await?;
     let query = query.as_ref();
-    run(&user.shared, search, |id| check(user, query, EntryId(u128::from_be_bytes(id)))).await
+    run(&user.state, search, |id| check(user, query, EntryId(u128::from_be_bytes(id)))).await
 }
 
 /// The stored item of a hit, if the caller may read it and it matches.

@@ -30,7 +30,7 @@ async fn merge_contacts(
     params: Params,
     Body(body): Body<MergeContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let from = contact_id("from", &body.from)?;
     let outcome = async {
         let [target, source] = user.editable_pair([contact, from], &params).await?;
@@ -54,7 +54,7 @@ async fn split_contact(
     params: Params,
     Body(body): Body<SplitContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let member = contact_id("member", &body.member)?;
     let outcome = async {
         let [target, _] = user.editable_pair([contact, member], &params).await?;

@@ -53,7 +53,7 @@ async fn add_contact_note(
     params: Params,
     Body(body): Body<AddNote>,
 ) -> Result<Json<NoteWritten>, Problem> {
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let outcome = async {
         let target = user.editable(contact, &params).await?;
         let text = Sanitizer::new(&user.center, &target.units).text(&body.text)?;
@@ -94,7 +94,7 @@ async fn delete_contact_note(
             let detail = "Only the author or a supervisor of the note's unit can delete it.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
-        user.change(user.shared.draw_id(), Change::DeleteNote { contact: target.id, note }).await.map(drop)
+        user.change(user.state.draw_id(), Change::DeleteNote { contact: target.id, note }).await.map(drop)
     };
     user.audited("contact_note_delete", contact, outcome.await)?;
     Ok(StatusCode::NO_CONTENT)

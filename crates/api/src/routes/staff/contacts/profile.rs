@@ -41,7 +41,7 @@ async fn create_contact(
     key: Key,
     Body(body): Body<CreateContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let unit = user.unit(body.unit.as_deref())?;
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
     let identifiers = input.required_identifiers(&body.identifiers)?;
@@ -85,7 +85,7 @@ async fn edit_contact(
     headers: HeaderMap,
     Body(body): Body<EditContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let outcome = async {
         let target = user.editable(contact, &params).await?;
         let version = if_match(&headers).ok_or(Code::IfMatchRequired)?;

@@ -35,7 +35,7 @@ async fn identify_session(
     key: Key,
     Body(body): Body<IdentifySession>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.shared, body.id.as_deref())?;
+    let id = key.id(&user.state, body.id.as_deref())?;
     let outcome = relink(&user, session, id, body).await;
     let target = match &outcome {
         Ok(written) => format!("{session} to {}", written.contact),
@@ -74,14 +74,14 @@ async fn relink(
 #[utoipa::path(get, path = "/v1/sessions/{session}/links", tag = "contacts",
     responses((status = 200, body = CrmLinks), (status = 404, description = "no_session")))]
 async fn list_crm_links(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
 ) -> Result<Json<CrmLinks>, Problem> {
     caller.require_contact_features()?;
     let mut conversation = caller.conversation(session).await?;
     conversation.link().await?;
-    let center = shared.center();
+    let center = state.center();
     let summary = conversation.summary();
     let context = link_context(summary, conversation.contact().await?);
     let configured = center.crm_links.iter().filter(|(_, link)| link.is_for(&summary.head.unit));

@@ -97,16 +97,16 @@ async fn list_follow_ups(caller: Caller, params: Params) -> Result<Response, Pro
     responses((status = 200, body = FollowUpDetail), (status = 404, description = "no_session"),
         (status = 409, description = "follow_up_resolved")))]
 async fn show_follow_up(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
     let listed = caller.listed(session).await?;
-    let center = shared.center();
+    let center = state.center();
     let head = &listed.summary().head;
     let Some(entry) = item(head) else { return Ok(resolved(head)) };
     let end = listed.thread_end().await?;
-    let reach = reach::of(&center, &caller, &listed, &end, shared.runtime.now()).await?;
+    let reach = reach::of(&center, &caller, &listed, &end, state.runtime.now()).await?;
     let entered = listed.summary().data.iter().filter(|(key, _)| key.starts_with("customer."));
     let data = entered.map(|(key, value)| (key.as_str(), value.as_str())).collect();
     Ok(Json(FollowUpDetail { entry, reach, data }).into_response())
@@ -117,14 +117,14 @@ async fn show_follow_up(
     responses((status = 200, body = FollowUpReach), (status = 404, description = "no_session"),
         (status = 409, description = "session_open")))]
 async fn show_reach(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
     let closed = caller.reopenable(session).await?;
-    let center = shared.center();
+    let center = state.center();
     let end = closed.thread_end().await?;
-    let reach = reach::of(&center, &caller, &closed, &end, shared.runtime.now()).await?;
+    let reach = reach::of(&center, &caller, &closed, &end, state.runtime.now()).await?;
     Ok(Json(reach).into_response())
 }
 

@@ -64,20 +64,20 @@ struct FollowUpReplied {
         (status = 409, description = "follow_up_resolved or session_open (`Location` names the conversation), \
             reply_window_closed or opted_out")))]
 async fn reply_to_follow_up(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
     body: OrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
     let listed = caller.listed(session).await?;
-    let center = shared.center();
-    let request = prepare(&shared, &caller, listed.summary(), &key, body).await?;
+    let center = state.center();
+    let request = prepare(&state, &caller, listed.summary(), &key, body).await?;
     if request.silent_tags.is_some() {
         return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
     }
     let work = Box::pin(reply(&center, &caller, &listed, &request));
-    shared.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
+    state.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
         if problem.code == Code::FollowUpResolved {
             Ok(resolved(&listed.summary().head))
         } else {
@@ -96,7 +96,7 @@ async fn reply_to_follow_up(
     responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
         (status = 409, description = "session_open, reply_window_closed or opted_out")))]
 async fn reopen_record(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
@@ -112,11 +112,11 @@ async fn reopen_record(
         }
         closed => (closed?, None),
     };
-    let center = shared.center();
-    let mut request = prepare(&shared, &caller, closed.summary(), &key, body).await?;
+    let center = state.center();
+    let mut request = prepare(&state, &caller, closed.summary(), &key, body).await?;
     if let Some(denial) = denial {
         let work = Box::pin(reply(&center, &caller, &closed, &request));
-        let result = shared.audit_change(caller.event("record_reopen").object(session), work).await;
+        let result = state.audit_change(caller.event("record_reopen").object(session), work).await;
         return result
             .map_err(|problem| if problem.code == Code::FollowUpResolved { denial } else { problem });
     }
@@ -129,11 +129,11 @@ async fn reopen_record(
         request.waiting_since = request.waiting_since.or(closed.dismissed_wait().await?);
     }
     let work = Box::pin(continue_thread(&center, &caller, &closed, &end, &request));
-    shared.audit_change(caller.event("record_reopen").object(session), work).await
+    state.audit_change(caller.event("record_reopen").object(session), work).await
 }
 
 async fn prepare<'a>(
-    shared: &'a Arc<ApiState>,
+    state: &'a Arc<ApiState>,
     caller: &Caller,
     summary: &Summary,
     key: &Key,
@@ -144,7 +144,7 @@ async fn prepare<'a>(
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
     let who = caller.acting(Permission::Write)?;
-    let id = key.id(shared, None)?;
+    let id = key.id(state, None)?;
     let (body, outgoing) = match body {
         OrEmail::Json(body) => (body, None),
         OrEmail::Email(email) => {
@@ -153,11 +153,11 @@ async fn prepare<'a>(
         }
     };
     let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
-    let start = first_message(&shared.center(), caller, summary, body)?;
+    let start = first_message(&state.center(), caller, summary, body)?;
     let waiting_since = summary.head.follow_up_wait();
     let may_be_retry = key.0.is_some();
     let mut request =
-        Request { shared, who, id, may_be_retry, start, waiting_since, silent_tags, files: None };
+        Request { state, who, id, may_be_retry, start, waiting_since, silent_tags, files: None };
     outgoing.into_iter().for_each(|outgoing| request.send_as(outgoing));
     Ok(request)
 }

@@ -105,10 +105,10 @@ enum ArticleSearchState {
 /// Admins get all articles. Supervisors get the shared ones and those of their units.
 #[utoipa::path(get, path = "/v1/knowledge/articles", tag = "knowledge",
     responses((status = 200, body = ArticleList), (status = 403, description = "not_allowed")))]
-async fn list_articles(shared: SharedState, caller: Caller) -> Result<Json<ArticleList>, Problem> {
+async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<ArticleList>, Problem> {
     let editor = caller.article_editor()?;
     let catalog = editor.knowledge.latest().await.map_err(problem)?;
-    let center = shared.center();
+    let center = state.center();
     let pass = editor.knowledge.pass();
     let last_failure = || {
         let name = center.knowledge.as_ref()?.embeddings.as_ref()?;
@@ -179,17 +179,17 @@ async fn get_article(
 #[utoipa::path(get, path = "/v1/knowledge/export", tag = "knowledge", params(("version" = Option<u64>, Query)),
     responses((status = 200, content((inline(Binary) = "application/x-ndjson")), headers(("ETag" = String))),
         (status = 404, description = "not_found")))]
-async fn export_articles(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+async fn export_articles(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let editor = caller.article_editor()?;
     let version = params.number::<u64>("version")?;
-    let turn = EXPORTS.admit(&*shared.runtime).await?;
+    let turn = EXPORTS.admit(&*state.runtime).await?;
     let catalog = catalog(&editor, version).await?;
     let headers = [
         (header::CONTENT_TYPE, "application/x-ndjson".to_owned()),
         (header::CONTENT_DISPOSITION, "attachment; filename=\"articles.jsonl\"".to_owned()),
         (header::ETAG, format!("\"{}\"", catalog.version)),
     ];
-    let body = turn.stream(&shared.runtime, move |writer| {
+    let body = turn.stream(&state.runtime, move |writer| {
         let mut visible = catalog.articles().filter(|article| editor.may_read(article));
         visible.try_for_each(|article| writeln!(writer, "{}", article.to_json()))
     });
@@ -203,11 +203,11 @@ async fn export_articles(shared: SharedState, caller: Caller, params: Params) ->
     responses((status = 200, content((inline(Binary) = "application/x-ndjson")), headers(("ETag" = String))),
         (status = 404, description = "not_found")))]
 async fn export_all_articles(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     params: Params,
 ) -> Result<Response, Problem> {
-    export_articles(shared, caller, params).await
+    export_articles(state, caller, params).await
 }
 
 /// Versions of the knowledge base.

@@ -59,24 +59,24 @@ struct Assisted {
 impl FromRequestParts<Arc<ApiState>> for Assisted {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let caller = Caller::from_request_parts(parts, shared).await?;
-        let Session(session) = Session::from_request_parts(parts, shared).await?;
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, state).await?;
+        let Session(session) = Session::from_request_parts(parts, state).await?;
         let conversation = caller.conversation(session).await?;
-        let center = shared.center();
+        let center = state.center();
         caller.rights().require(Permission::UseAssist)?;
         let unit = &conversation.summary().head.unit;
         let reads_internal = caller.rights().covers(Permission::ReadInternal, unit, false);
         let service = center.services.get(&conversation.summary().head.service);
         let service: &Service = service.filter(|service| service.assist).ok_or(Code::AssistOff)?;
-        if let Err(until) = RouteState::of(shared).assist_limit.0.check_key(&caller.name()) {
+        if let Err(until) = RouteState::of(state).assist_limit.0.check_key(&caller.name()) {
             meter::shed("assist");
             let wait = until.wait_time_from(DefaultClock::default().now());
             return Err(Problem::retry_after(Code::TooFast, wait.as_millis() as u64));
         }
         let masks = ModelMasks::of(&center, service);
         let model = service.assist_model.clone();
-        let knowledge = shared.knowledge.get().ok_or(Code::Closing)?.clone();
+        let knowledge = state.knowledge.get().ok_or(Code::Closing)?.clone();
         Ok(Self { conversation, knowledge, center, masks, model, reads_internal })
     }
 }

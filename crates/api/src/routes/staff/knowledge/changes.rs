@@ -90,7 +90,7 @@ struct SkippedArticle {
 
 /// A permitted change of the active version. It is checked before the body is read.
 struct Edit {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     caller: Caller,
     editor: ArticleEditor,
     base: Arc<Catalog>,
@@ -101,10 +101,10 @@ struct Edit {
 impl FromRequestParts<Arc<ApiState>> for Edit {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let caller = Caller::from_request_parts(parts, shared).await?;
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, state).await?;
         let editor = caller.article_editor()?;
-        let DryRun(is_dry_run) = DryRun::from_request_parts(parts, shared).await?;
+        let DryRun(is_dry_run) = DryRun::from_request_parts(parts, state).await?;
         let base = catalog(&editor, None).await?;
         let expected = parts.headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
         match expected.map(|text| text.trim_matches('"')) {
@@ -113,7 +113,7 @@ impl FromRequestParts<Arc<ApiState>> for Edit {
                 Err(Code::VersionConflict.into())
             }
             None | Some(_) => {
-                Ok(Self { shared: shared.clone(), caller, editor, base, is_dry_run, prune_limit: None })
+                Ok(Self { state: state.clone(), caller, editor, base, is_dry_run, prune_limit: None })
             }
         }
     }
@@ -139,11 +139,11 @@ impl Edit {
             Removal::Others => editor.may_change(article),
             Removal::OthersOf(units) => editor.may_change(article) && article.belongs_only_to(units),
         };
-        let center = self.shared.center();
+        let center = self.state.center();
         // Masking is slow, so the limits are checked first.
         let prepare =
             move || base.with(articles, removes).map(|next| (masked_ids(&center, &base, &next), next));
-        let prepared = self.shared.blocking(prepare).await?;
+        let prepared = self.state.blocking(prepare).await?;
         let (masked, next) = prepared.map_err(|error| unchanged(Code::TooLarge, "articles", &error))?;
         let changes: Vec<ArticleChange> = self
             .base
@@ -159,7 +159,7 @@ impl Edit {
         if !self.is_dry_run && !changes.is_empty() {
             let event = self.caller.event("articles_change").detail(format!("on version {version}"));
             let commit = self.editor.knowledge.commit(&self.base, next, self.caller.name());
-            self.shared.audit_change(event, async { commit.await.map_err(problem) }).await?;
+            self.state.audit_change(event, async { commit.await.map_err(problem) }).await?;
             version += 1;
         }
         Ok(ArticleChanges {
@@ -198,7 +198,7 @@ impl Edit {
 
     fn check(&self, change: Change<'_>, masked: &BTreeSet<String>) -> Result<ArticleChange, Problem> {
         let [old, new] = change.sides();
-        let center = self.shared.center();
+        let center = self.state.center();
         let id = new.id.clone();
         let title = new.title.clone();
         if !self.editor.may_change(old) || !self.editor.may_change(new) {
@@ -375,9 +375,9 @@ async fn import_articles(
     LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES>,
 ) -> Result<Json<ArticleChanges>, Problem> {
     let permit = IMPORTS.try_acquire().map_err(|_| Code::Busy)?;
-    let removal = body.removal(&edit.shared.center());
+    let removal = body.removal(&edit.state.center());
     let overwrites = body.overwrite;
-    let (read, _permit) = edit.shared.blocking(move || (body.read(), permit)).await?;
+    let (read, _permit) = edit.state.blocking(move || (body.read(), permit)).await?;
     let (Imported { mut articles, skipped }, warnings, prune_limit) = read.map_err(|error| match error {
         ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),
         ImportError::TooLarge => unchanged(Code::TooLarge, "files", &error),

@@ -93,8 +93,8 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))), (status = 410, description = "changes_expired"),
         (status = 503, description = "search_unavailable")))]
-async fn list(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let mut query = query(&shared.center(), &params)?;
+async fn list(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let mut query = query(&state.center(), &params)?;
     if changed::is_requested(&params) {
         require_order(query.from, query.to)?;
         changed::reject_combinations(&params)?;
@@ -102,20 +102,18 @@ async fn list(shared: SharedState, caller: Caller, params: Params) -> Result<Res
         records.add_linked(&mut query, &params).await?;
         return records.changes(&query, &params).await;
     }
-    let criteria = Criteria::parse(&shared.center(), caller.rights(), &params)?;
-    let response = respond(&shared.0, &caller, &params, query, criteria);
+    let criteria = Criteria::parse(&state.center(), caller.rights(), &params)?;
+    let response = respond(&state.0, &caller, &params, query, criteria);
     match params.choice("format", &FORMATS) {
         Ok(Some(true)) => {
-            shared
-                .audit_change(caller.event("record_export").detail(caller.units().join(",")), response)
-                .await
+            state.audit_change(caller.event("record_export").detail(caller.units().join(",")), response).await
         }
         Ok(Some(false) | None) | Err(_) => response.await,
     }
 }
 
 async fn respond(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     caller: &Caller,
     params: &Params,
     mut query: RecordQuery,
@@ -135,7 +133,7 @@ async fn respond(
     query.limit =
         params.number("limit")?.unwrap_or(if as_csv && !is_paged { max } else { default }).clamp(1, max);
     query.cursor = cursor(params, &criteria, records.is_by_contact());
-    let mut list = List { shared: Arc::clone(shared), records, query, criteria };
+    let mut list = List { state: Arc::clone(state), records, query, criteria };
     let mut listed = list.first(params).await?;
     let stamps = list.records.link(&mut listed.page).await?;
     if as_csv {
@@ -187,7 +185,7 @@ fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
 
 /// A list that is read page by page.
 struct List {
-    shared: Arc<ApiState>,
+    state: Arc<ApiState>,
     records: Records,
     query: RecordQuery,
     criteria: Criteria,
@@ -321,7 +319,7 @@ async fn show(caller: Caller, Session(session): Session, params: Params) -> Resu
     params(("format" = Option<String>, Query), ("through" = Option<String>, Query)),
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
-    shared: SharedState,
+    state: SharedState,
 
     caller: Caller,
     Session(session): Session,
@@ -330,5 +328,5 @@ async fn transcript(
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
     let reader = caller.record(session, through_session(&params)?, Read::Transcript).await?.reader();
-    transcripts::answer(shared.0, reader, format).await
+    transcripts::answer(state.0, reader, format).await
 }

@@ -153,7 +153,7 @@ impl List {
     async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
         let query = match &self.criteria.text {
             Some(text) => {
-                let _turn = self.shared.indexes.admit(&*self.shared.runtime).await?;
+                let _turn = self.state.indexes.admit(&*self.state.runtime).await?;
                 Some(self.records.text_query(text).await?)
             }
             None => None,
@@ -169,7 +169,7 @@ impl List {
             ..Request::default()
         };
         let search = self.records.search(request).await?;
-        let results = run(&self.shared, search, |id| self.check(SessionId(id), query.as_ref())).await?;
+        let results = run(&self.state, search, |id| self.check(SessionId(id), query.as_ref())).await?;
         let mut listed = Listed::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
         listed.coverage = Some(results.coverage);
         for (head, snippets) in results.entries {
@@ -211,16 +211,16 @@ struct RecordMatches {
     params(("q" = String, Query), ("through" = Option<String>, Query)),
     responses((status = 200, body = RecordMatches), (status = 404, description = "no_session")))]
 async fn list_matches(
-    shared: SharedState,
+    state: SharedState,
 
     caller: Caller,
     Session(session): Session,
     params: Params,
 ) -> Result<Json<RecordMatches>, Problem> {
     let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
-    let query = TextQuery::parse(&shared.center(), caller.rights(), &params)?.ok_or_else(missing)?;
+    let query = TextQuery::parse(&state.center(), caller.rights(), &params)?.ok_or_else(missing)?;
     let record = caller.record(session, through_session(&params)?, Read::Matches).await?;
-    let _turn = shared.indexes.admit(&*shared.runtime).await?;
+    let _turn = state.indexes.admit(&*state.runtime).await?;
     let found = record.matches(&query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

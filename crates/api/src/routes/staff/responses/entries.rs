@@ -76,12 +76,12 @@ impl From<&Response> for Editable {
 #[utoipa::path(get, path = "/v1/responses/entries", tag = "responses",
     responses((status = 200, body = ResponseEntries), (status = 403, description = "not_allowed")))]
 async fn list_entries(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
 ) -> Result<Json<ResponseEntries>, Problem> {
     caller.rights().require(Permission::EditResponses)?;
-    let latest = shared.responses.of(&roster.responses());
+    let latest = state.responses.of(&roster.responses());
     let entries =
         latest.1.iter().filter(|(_, response)| may_read(&caller, response)).map(|(name, response)| {
             ResponseEntry {
@@ -103,14 +103,14 @@ async fn list_entries(
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn put_entry(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     params: Params,
     headers: HeaderMap,
     Body(body): Body<Editable>,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, &roster, &caller, &params, &headers, Some(body)).await
+    change(&state, &roster, &caller, &params, &headers, Some(body)).await
 }
 
 /// Delete one standard response
@@ -119,17 +119,17 @@ async fn put_entry(
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict")))]
 async fn delete_entry(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     params: Params,
     headers: HeaderMap,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, &roster, &caller, &params, &headers, None).await
+    change(&state, &roster, &caller, &params, &headers, None).await
 }
 
 async fn change(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     caller: &Caller,
     params: &Params,
@@ -143,7 +143,7 @@ async fn change(
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let base = base(roster, headers).await?;
-    let latest = shared.responses.of(&base);
+    let latest = state.responses.of(&base);
     if latest.1.get(name).is_some_and(|response| !may_read(caller, response)) {
         return Err(Problem { detail: not_own(name).into(), ..Code::NotAllowed.into() });
     }
@@ -162,5 +162,5 @@ async fn change(
         let prefix = format!("response.{name}: ");
         malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, why)| why).to_owned())
     })?;
-    apply(shared, roster, caller, &base, text, &new).await
+    apply(state, roster, caller, &base, text, &new).await
 }

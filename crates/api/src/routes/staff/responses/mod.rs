@@ -54,7 +54,7 @@ struct FoundResponses {
         headers(("ETag" = String))),
         (status = 403, description = "not_allowed")))]
 async fn list(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     params: Params,
@@ -70,7 +70,7 @@ async fn list(
         let text = if edits_all(&caller) {
             document.text.to_string()
         } else {
-            let latest = shared.responses.of(&document);
+            let latest = state.responses.of(&document);
             visible_text(&document.text, &latest.1, caller.units()).ok_or(Code::Internal)?
         };
         return Ok((headers, text).into_response());
@@ -82,7 +82,7 @@ async fn list(
         Some(session) => Some(caller.conversation(session).await?),
         None => None,
     };
-    let center = shared.center();
+    let center = state.center();
     let nick = match caller.actor() {
         Actor::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
         _ => None,
@@ -99,10 +99,10 @@ async fn list(
         }
         Known::of_first_message(channel.service.as_str(), nick.unwrap_or_default())
     };
-    let latest = shared.responses.of(&document);
+    let latest = state.responses.of(&document);
     let query = params.text("q").unwrap_or_default();
     let listing = find(&latest.1, caller.units(), query, (&known, limit));
-    listing.failures.iter().for_each(|(name, error)| shared.responses.report_failure(name, error));
+    listing.failures.iter().for_each(|(name, error)| state.responses.report_failure(name, error));
     Ok(Json(FoundResponses { version: latest.0, responses: listing.found }).into_response())
 }
 
@@ -117,7 +117,7 @@ async fn list(
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn change(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     headers: HeaderMap,
@@ -127,7 +127,7 @@ async fn change(
     let base = base(&roster, &headers).await?;
     let body = crate::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
     let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
-    let latest = shared.responses.of(&base);
+    let latest = state.responses.of(&base);
     let units = caller.units();
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
     let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;
@@ -137,7 +137,7 @@ async fn change(
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
-    let mut applied = apply(&shared, &roster, &caller, &base, text, &new).await?;
+    let mut applied = apply(&state, &roster, &caller, &base, text, &new).await?;
     if warning.is_some() {
         tracing::warn!(
             version = applied.version,
@@ -171,7 +171,7 @@ fn conflict(current: u64) -> Problem {
 
 /// Activates a document if the caller may change every response in which it differs from `base`.
 async fn apply(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     caller: &Caller,
     base: &Document,
@@ -179,11 +179,11 @@ async fn apply(
     new: &Responses,
 ) -> Result<Json<NewVersion>, Problem> {
     if !edits_all(caller) {
-        check_ownership(caller.units(), &shared.responses.of(base).1, new)?;
+        check_ownership(caller.units(), &state.responses.of(base).1, new)?;
     }
     let base = base.version;
     let change =
-        shared.begin_change(caller.event("responses_change").detail(format!("on version {base}"))).await?;
+        state.begin_change(caller.event("responses_change").detail(format!("on version {base}"))).await?;
     let result = match roster.apply_responses(base, text).await {
         Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
@@ -205,7 +205,7 @@ async fn apply(
     responses((status = 200, body = Written), (status = 404, description = "no_file"),
         (status = 503, description = "unknown: retry with the same id")))]
 async fn send_file(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
@@ -213,12 +213,12 @@ async fn send_file(
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
     let (copy, name, bytes) = caller.response_file(params.words("response").ok_or(Code::NoFile)?).await?;
-    let body = Body::from_stream(files::store(&shared)?.read(copy, (0, bytes)));
-    let id = key.id(&shared, params.text("id"))?;
+    let body = Body::from_stream(files::store(&state)?.read(copy, (0, bytes)));
+    let id = key.id(&state, params.text("id"))?;
     let length = Some(bytes);
     let after = params.number("after")?;
     let file = NewFile { who, session, id: id.clone(), after, name, audience: Audience::All, length };
-    let receipt = files::upload_as_asked(&shared, file, &params, body).await?;
+    let receipt = files::upload_as_asked(&state, file, &params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 

@@ -51,10 +51,10 @@ struct ActionChoice<'a> {
 /// The list is empty for a caller without the permission to run actions.
 #[utoipa::path(get, path = "/v1/sessions/{session}/actions", tag = "work",
     responses((status = 200, body = ActionList)))]
-async fn list_actions(shared: SharedState, caller: Caller, Session(session): Session) -> Result {
+async fn list_actions(state: SharedState, caller: Caller, Session(session): Session) -> Result {
     let conversation = caller.conversation(session).await?;
     let unit = &conversation.summary().head.unit;
-    let center = shared.center();
+    let center = state.center();
     let is_permitted = caller.rights().covers(Permission::RunActions, unit, true);
     let available = center.actions.iter().filter(|(_, action)| is_permitted && action.units.contains(unit));
     let actions = available.map(|(name, action)| ActionChoice {
@@ -90,14 +90,14 @@ struct RunAction {
         (status = 409, description = "action_open or action_unresolved"),
         (status = 422, description = "invalid_arguments")))]
 async fn run_action(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
     Body(RunAction { id, action, arguments }): Body<RunAction>,
 ) -> Result {
     let command = ActionCommand::Run { action, arguments: Value::Object(arguments).to_string() };
-    submit(&shared, &caller, session, (key, id), command).await
+    submit(&state, &caller, session, (key, id), command).await
 }
 
 /// Approve an action that a bot has proposed
@@ -105,14 +105,14 @@ async fn run_action(
     request_body = Bare, params(("proposal" = u64, Path, description = "The seq of its `proposed` step.")),
     responses((status = 200, body = Written), (status = 409, description = "no_proposal")))]
 async fn approve_action(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     Proposal(proposal): Proposal,
     key: Key,
     Body(body): Body<Bare>,
 ) -> Result {
-    submit(&shared, &caller, session, (key, body.id), ActionCommand::Approve { proposal }).await
+    submit(&state, &caller, session, (key, body.id), ActionCommand::Approve { proposal }).await
 }
 
 /// Decline an action that a bot has proposed
@@ -120,14 +120,14 @@ async fn approve_action(
     request_body = Bare, params(("proposal" = u64, Path, description = "The seq of its `proposed` step.")),
     responses((status = 200, body = Written), (status = 409, description = "no_proposal")))]
 async fn decline_action(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     Proposal(proposal): Proposal,
     key: Key,
     Body(body): Body<Bare>,
 ) -> Result {
-    submit(&shared, &caller, session, (key, body.id), ActionCommand::Decline { proposal }).await
+    submit(&state, &caller, session, (key, body.id), ActionCommand::Decline { proposal }).await
 }
 
 /// What a person found in the other system.
@@ -148,24 +148,24 @@ struct RecordActionOutcome {
     params(("proposal" = u64, Path, description = "The seq of its `proposed` step.")),
     responses((status = 200, body = Written), (status = 409, description = "no_proposal")))]
 async fn record_action_outcome(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     Proposal(proposal): Proposal,
     key: Key,
     Body(RecordActionOutcome { id, happened }): Body<RecordActionOutcome>,
 ) -> Result {
-    submit(&shared, &caller, session, (key, id), ActionCommand::Resolve { proposal, happened }).await
+    submit(&state, &caller, session, (key, id), ActionCommand::Resolve { proposal, happened }).await
 }
 
 async fn submit(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     caller: &Caller,
     session: SessionId,
     (key, id): (Key, Option<String>),
     command: ActionCommand,
 ) -> Result {
-    let id = key.id(shared, id.as_deref())?;
+    let id = key.id(state, id.as_deref())?;
     let receipt = Box::pin(caller.command_action(session, id.clone(), command)).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

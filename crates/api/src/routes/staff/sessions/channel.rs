@@ -26,22 +26,22 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/sessions/{session}/channel", tag = "sessions",
     responses((status = 200, body = SessionChannel), (status = 404, description = "no_channel")))]
 async fn session_channel(
-    shared: SharedState,
+    api: SharedState,
 
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
-    let center = shared.center();
+    let center = api.center();
     let conversation = caller.conversation(session).await?;
     let summary = conversation.summary();
     let (name, state) =
         summary.head.channel.as_deref().zip(summary.staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
     let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
     let flags = conversation.address_flags().await?;
-    let traits = shared.channels.get().and_then(|channels| channels.traits(name, &state.facts));
+    let traits = api.channels.get().and_then(|channels| channels.traits(name, &state.facts));
     let is_agent = is_human(&center, caller.actor());
     let window = channel.reply_window();
-    let now = shared.runtime.now();
+    let now = api.runtime.now();
     let address = ChannelAddress::new(channel.kind(), &state.address);
     let response = SessionChannel {
         channel: name,

@@ -28,11 +28,11 @@ struct EmailChannel {
 #[utoipa::path(get, path = "/v1/channels/{name}/email", tag = "channels",
     responses((status = 200, body = EmailChannel), (status = 404, description = "no_channel")))]
 async fn show_email_channel(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Path(name): Path<String>,
 ) -> Result<Json<EmailChannel>, Problem> {
-    let center = shared.center();
+    let center = state.center();
     let channel = center.configured_channel(&name).ok_or(Code::NoChannel)?;
     let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
     let is_visible = caller.rights().covers(Permission::SeeChannels, &service.unit, false);

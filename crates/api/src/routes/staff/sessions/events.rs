@@ -34,7 +34,7 @@ async fn events(
     params(("format" = Option<String>, Query)),
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     headers: HeaderMap,
@@ -42,5 +42,5 @@ async fn transcript(
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
     let reader = caller.record(session, None, Read::Transcript).await?.reader();
-    transcripts::answer(shared.0, reader, format).await
+    transcripts::answer(state.0, reader, format).await
 }

@@ -22,11 +22,11 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files",
     responses((status = 200, body = FileLimits)))]
 async fn limits(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
 ) -> Result<Json<FileLimits>, Problem> {
-    files::limits(&shared, caller.conversation(session).await?.reader().who, session).await.map(Json)
+    files::limits(&state, caller.conversation(session).await?.reader().who, session).await.map(Json)
 }
 
 /// Send a file
@@ -42,7 +42,7 @@ async fn limits(
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]
 async fn upload(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
@@ -51,7 +51,7 @@ async fn upload(
     body: Body,
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
-    receive_upload(&shared, (who, session), (&key, &params, &headers), body).await
+    receive_upload(&state, (who, session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -79,16 +79,16 @@ async fn link(
 #[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files",
     params(("seq" = u64, Path)), responses((status = 204), (status = 404, description = "no_file")))]
 async fn remove(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
     Event(seq): Event,
 ) -> Result<StatusCode, Problem> {
     let who = caller.acting(Permission::Write)?;
-    let id = key.id(&shared, None)?;
+    let id = key.id(&state, None)?;
     let event = caller.event("file_delete").object(session);
-    let removed = files::remove(&shared, who, session, (seq, id)).await;
-    shared.audit_access(&event, removed.is_ok());
+    let removed = files::remove(&state, who, session, (seq, id)).await;
+    state.audit_access(&event, removed.is_ok());
     removed.map(|()| StatusCode::NO_CONTENT)
 }

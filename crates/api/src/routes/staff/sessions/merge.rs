@@ -38,14 +38,14 @@ struct MergeSession {
         (status = 409, description = "action_open, already_closed, different_customer or unread_messages"),
         (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
 async fn merge_session(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(source): Session,
     key: Key,
     Body(body): Body<MergeSession>,
 ) -> Result<Response, Problem> {
     let request = MergeRequest {
-        id: key.id(&shared, body.id.as_deref())?,
+        id: key.id(&state, body.id.as_deref())?,
         source,
         target: SessionId::parse(&body.into)
             .ok_or_else(|| Problem::malformed("into", "`into` must be a session ID."))?,

@@ -58,7 +58,7 @@ pub(super) fn routes() -> Routes {
     params(("Idempotency-Key" = Option<String>, Header)), responses((status = 201, body = Invited),
         (status = 409, description = "session_open (`Location` names the session), reply_window_closed or opted_out")))]
 async fn create(
-    shared: SharedState,
+    state: SharedState,
 
     caller: Caller,
     key: Key,
@@ -67,20 +67,20 @@ async fn create(
     let body = match body {
         OrEmail::Json(body) => body,
         OrEmail::Email(email) => {
-            return Box::pin(start::on_channel(&shared, caller, &key, email.as_start(), Some(*email))).await;
+            return Box::pin(start::on_channel(&state, caller, &key, email.as_start(), Some(*email))).await;
         }
     };
     if start::is_requested(&body) {
-        return Box::pin(start::on_channel(&shared, caller, &key, body, None)).await;
+        return Box::pin(start::on_channel(&state, caller, &key, body, None)).await;
     }
-    let center = shared.center();
+    let center = state.center();
     let missing = || Problem::field(Code::MalformedJson, "service", "missing field `service`");
     let service = body.service.ok_or_else(missing)?;
     let (name, service) = meant(&center.services, &service).ok_or_else(no_service)?;
     if !caller.rights().covers(Permission::Create, &service.unit, true) {
         return Err(no_service());
     }
-    let session = key.session(&shared, name, &ids::Caller::Staff(&caller.name()))?;
+    let session = key.session(&state, name, &ids::Caller::Staff(&caller.name()))?;
     let contact = body.contact.unwrap_or_default();
     let data = body.data.unwrap_or_default();
     let nick = body.nick.map(|nick| line(&nick).into_owned());
@@ -98,19 +98,19 @@ async fn create(
         has_excerpt: false,
     };
     let act = Act::Create { init: Box::new(init), customer: None, text: None }.normalized();
-    let receipt = begin(&shared, &caller.acting(Permission::Create)?, session, id, act).await?;
+    let receipt = begin(&state, &caller.acting(Permission::Create)?, session, id, act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
-    Ok(invited(&shared, session, nick, Some(&receipt)))
+    Ok(invited(&state, session, nick, Some(&receipt)))
 }
 
 fn invited(
-    shared: &ApiState,
+    state: &ApiState,
     session: SessionId,
     nick: Option<Option<String>>,
     receipt: Option<&Receipt>,
 ) -> Response {
     let (repeated, masked) = receipt.map_or((false, 0), |receipt| (receipt.repeated, receipt.masked));
-    let (invitation, expires) = nick.map(|nick| shared.invitation(session, nick)).unzip();
+    let (invitation, expires) = nick.map(|nick| state.invitation(session, nick)).unzip();
     let session = session.to_string();
     let expires_at = expires.map(Moment);
     (StatusCode::CREATED, Json(Invited { session, invitation, expires_at, repeated, masked })).into_response()
@@ -119,32 +119,32 @@ fn invited(
 /// Invite a customer into a session
 #[utoipa::path(post, path = "/v1/sessions/{session}/invitations", tag = "sessions",
     responses((status = 201, body = Invited)))]
-async fn invite(shared: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
+async fn invite(state: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
     caller.admit_invitation(session).await?;
-    Ok(invited(&shared, session, Some(None), None))
+    Ok(invited(&state, session, Some(None), None))
 }
 
 /// Join a session to handle, coach or monitor it
 #[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", request_body = bodies::StaffJoin,
     responses((status = 200, body = Written), (status = 403, description = "not_allowed")))]
 async fn join(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     key: Key,
     Body(body): Body<bodies::StaffJoin>,
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Connect)?;
-    let act = join_act(&who, &shared, &body.r#as, body.audience.as_deref())?;
-    let id = key.id(&shared, body.id.as_deref())?;
-    shared.audit_access(&caller.event("join").object(session), true);
-    ops::write(&shared, who, session, (id, None), act).await
+    let act = join_act(&who, &state, &body.r#as, body.audience.as_deref())?;
+    let id = key.id(&state, body.id.as_deref())?;
+    state.audit_access(&caller.event("join").object(session), true);
+    ops::write(&state, who, session, (id, None), act).await
 }
 
 /// Get a session's status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
-async fn show(shared: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
+async fn show(state: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
     let mut conversation = caller.conversation(session).await?;
     // An open session knows its contact, so its status does not depend on the store.
     if session_state(conversation.summary().head.state) == Phase::Stopped {
@@ -152,7 +152,7 @@ async fn show(shared: SharedState, caller: Caller, Session(session): Session) ->
     }
     Ok(Json(
         SessionStatus::new(session, conversation.summary(), true)
-            .of_service_at(&shared.center(), shared.runtime.now()),
+            .of_service_at(&state.center(), state.runtime.now()),
     )
     .into_response())
 }

@@ -27,13 +27,9 @@ pub(super) fn routes() -> Routes {
 /// the names of other agents.
 #[utoipa::path(get, path = "/v1/sessions/{session}/routing", tag = "sessions",
     responses((status = 200, body = SessionRouting)))]
-async fn routing(
-    shared: SharedState,
-    caller: Caller,
-    Session(session): Session,
-) -> Result<Response, Problem> {
+async fn routing(state: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
     let conversation = caller.conversation(session).await?;
-    let events = offer_events(&shared, &conversation.reader().who, session).await?;
+    let events = offer_events(&state, &conversation.reader().who, session).await?;
     let report = conversation.wait_report().await?;
     let rights = caller.rights();
     let names = if rights.unit_wide(Permission::SeeAgents) {
@@ -45,11 +41,11 @@ async fn routing(
 }
 
 /// The last events that begin or end an offer.
-async fn offer_events(shared: &ApiState, who: &Principal, session: SessionId) -> Result<Vec<Event>, Problem> {
+async fn offer_events(state: &ApiState, who: &Principal, session: SessionId) -> Result<Vec<Event>, Problem> {
     let mut events = VecDeque::new();
     let mut from = Seq(0);
     loop {
-        let page = shared.sessions().page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = state.sessions().page(who.clone(), session, from, PAGE_EVENTS).await?;
         let relevant = page.events.iter().filter(|event| {
             matches!(
                 event.what,

@@ -42,7 +42,7 @@ pub(super) const fn is_requested(body: &StaffCreate) -> bool {
 }
 
 pub(super) async fn on_channel(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
 
     caller: Caller,
     key: &Key,
@@ -50,7 +50,7 @@ pub(super) async fn on_channel(
     email: Option<EmailRequest>,
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
-    let center = shared.center();
+    let center = state.center();
     let name = required("channel", body.channel.clone())?;
     let (channel, unit) = find_channel(&center, &who, &name)?;
     let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
@@ -61,9 +61,9 @@ pub(super) async fn on_channel(
     let thread = compose::prepare(&caller, &center, &name, channel, &mut address, &mut body).await?;
     let start = parse(body, channel, unit, &who)?;
     let mut request = Request {
-        shared,
+        state,
         who,
-        id: key.id(shared, None)?,
+        id: key.id(state, None)?,
         may_be_retry: key.0.is_some(),
         start,
         waiting_since: None,
@@ -83,7 +83,7 @@ pub(super) async fn on_channel(
     {
         return Ok(located(*session, problem));
     }
-    Ok(started.response(shared))
+    Ok(started.response(state))
 }
 
 /// The channel and its unit. A channel of another unit does not exist for the caller.
@@ -183,9 +183,9 @@ pub(in crate::routes::staff) enum Started {
 }
 
 impl Started {
-    pub(in crate::routes::staff) fn response(&self, shared: &ApiState) -> Response {
+    pub(in crate::routes::staff) fn response(&self, state: &ApiState) -> Response {
         match self {
-            Self::New(session, receipt) => invited(shared, *session, None, Some(receipt)),
+            Self::New(session, receipt) => invited(state, *session, None, Some(receipt)),
             Self::Open(session) => {
                 let detail = "This customer already has an open conversation on this channel.";
                 located(*session, Problem::field(Code::SessionOpen, "to", detail))
@@ -202,7 +202,7 @@ pub(in crate::routes::staff) fn located(session: SessionId, problem: Problem) ->
 /// A valid request to start a conversation.
 #[derive(Clone)]
 pub(in crate::routes::staff) struct Request<'a> {
-    pub shared: &'a ApiState,
+    pub state: &'a ApiState,
     pub who: Principal,
     pub id: MessageId,
     /// Whether the client chose the id.
@@ -302,6 +302,6 @@ impl Request<'_> {
             None => Act::StartOnChannel(Box::new(start)),
         };
         let request = ActRequest { by: self.who.by.clone(), id: self.id.clone(), after: None, act };
-        self.shared.sessions().perform(self.who.clone(), session, request).await
+        self.state.sessions().perform(self.who.clone(), session, request).await
     }
 }

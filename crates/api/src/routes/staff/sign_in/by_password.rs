@@ -35,7 +35,7 @@ pub(super) struct Verified {
 
 /// Verifies a password, and audits a failure. The returned attempt still counts against the rate limit.
 pub(super) async fn verify<'a>(
-    shared: &'a ApiState,
+    state: &'a ApiState,
     origin: &Origin,
     credentials: Credentials,
 ) -> Result<(Verified, Attempt<'a>), Problem> {
@@ -44,39 +44,39 @@ pub(super) async fn verify<'a>(
         return Err(Code::SignInFailed.into());
     }
     // Use the configured spelling, so that all variants of a name share one rate limit.
-    let center = shared.center();
+    let center = state.center();
     let account = center.account(&typed).map(|(agent, _)| agent);
     let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
     let who = Who { agent: &name, device: named_device.as_deref(), address: origin.address };
-    let device = device(shared, who.device)?;
-    let (attempt, hash) = verify_password(shared, who, password)
+    let device = device(state, who.device)?;
+    let (attempt, hash) = verify_password(state, who, password)
         .await
-        .inspect_err(|_| record_sign_in(shared, origin, account, "password", &device, false))?;
+        .inspect_err(|_| record_sign_in(state, origin, account, "password", &device, false))?;
     Ok((Verified { agent: AgentId(name), device, mark: password_mark(&hash) }, attempt))
 }
 
 /// Signs in with a password, and with a code if the account has a second factor.
 pub(super) async fn sign_in(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     roster: &Roster,
     origin: &Origin,
     credentials: Credentials,
     code: Option<&str>,
 ) -> Result<SignedIn, Problem> {
     let named_device = credentials.device.clone();
-    let (verified, attempt) = verify(shared, origin, credentials).await?;
-    match verified.check_second_factor(shared, roster, code).await {
+    let (verified, attempt) = verify(state, origin, credentials).await?;
+    match verified.check_second_factor(state, roster, code).await {
         Ok((until, has_factor)) => {
             let who =
                 Who { agent: &verified.agent.0, device: named_device.as_deref(), address: origin.address };
-            attempt.good(who, shared.runtime.monotonic());
-            verified.record(shared, origin, has_factor, true);
-            verified.start(shared, roster, until).await
+            attempt.good(who, state.runtime.monotonic());
+            verified.record(state, origin, has_factor, true);
+            verified.start(state, roster, until).await
         }
         Err(problem) => {
             if matches!(problem.code, Code::WrongCode | Code::TooManyAttempts) {
-                attempt.wrong(shared.runtime.monotonic());
-                verified.record(shared, origin, true, false);
+                attempt.wrong(state.runtime.monotonic());
+                verified.record(state, origin, true, false);
             } else {
                 attempt.untried();
             }
@@ -85,8 +85,8 @@ pub(super) async fn sign_in(
     }
 }
 
-pub(super) fn requires_second_factor(shared: &ApiState, agent: &AgentId) -> bool {
-    let center = shared.center();
+pub(super) fn requires_second_factor(state: &ApiState, agent: &AgentId) -> bool {
+    let center = state.center();
     center.agents.get(agent).is_some_and(|known| center.requires_second_factor(known))
 }
 
@@ -94,38 +94,38 @@ impl Verified {
     /// Returns when the sign-in ends, and whether a code was used.
     async fn check_second_factor(
         &self,
-        shared: &ApiState,
+        state: &ApiState,
         roster: &Roster,
         code: Option<&str>,
     ) -> Result<(Time, bool), Problem> {
         // This must come first, so that a second factor that is added after the read below revokes this
         // sign-in.
-        let until = sign_in_end(shared, roster, &self.agent, &self.device).await?;
-        let cipher = SecretCipher::new(shared.center(), &self.agent, &*shared.runtime);
-        let now = shared.runtime.now();
+        let until = sign_in_end(state, roster, &self.agent, &self.device).await?;
+        let cipher = SecretCipher::new(state.center(), &self.agent, &*state.runtime);
+        let now = state.runtime.now();
         let check = |row: &mut AccountSecurity| {
             second_factor::consume(row, &cipher, code, now).map(|()| row.secret.is_some())
         };
         let has_factor = roster.update_security(&self.agent, check).await??;
-        if !has_factor && requires_second_factor(shared, &self.agent) {
+        if !has_factor && requires_second_factor(state, &self.agent) {
             return Err(Code::SecondFactorSetupRequired.into());
         }
         Ok((until, has_factor))
     }
 
-    pub(super) fn record(&self, shared: &ApiState, origin: &Origin, with_code: bool, allowed: bool) {
+    pub(super) fn record(&self, state: &ApiState, origin: &Origin, with_code: bool, allowed: bool) {
         let method = if with_code { "password+code" } else { "password" };
-        record_sign_in(shared, origin, Some(&self.agent), method, &self.device, allowed);
+        record_sign_in(state, origin, Some(&self.agent), method, &self.device, allowed);
     }
 
     /// Signs the device in. The caller has checked the second factor.
     pub(super) async fn start(
         &self,
-        shared: &Arc<ApiState>,
+        state: &Arc<ApiState>,
         roster: &Roster,
         until: Time,
     ) -> Result<SignedIn, Problem> {
-        roster.sign_in(shared, &self.agent, &self.device).await?;
-        issue_token(shared, &self.agent, &self.device, Renewal { mark: self.mark, until, is_short: false })
+        roster.sign_in(state, &self.agent, &self.device).await?;
+        issue_token(state, &self.agent, &self.device, Renewal { mark: self.mark, until, is_short: false })
     }
 }

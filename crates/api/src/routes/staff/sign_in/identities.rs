@@ -62,7 +62,7 @@ async fn show_identity(
 #[utoipa::path(put, path = "/v1/identities/{agent}", tag = "agents", request_body = NewIdentity,
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn bind_identity(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path(name): Path<String>,
@@ -73,7 +73,7 @@ async fn bind_identity(
         return Err(Problem::malformed("subject", "`subject` must have 1 to 255 bytes."));
     }
     let binding = Binding::new(find_provider(&roster.center(), body.provider.as_deref())?.1, &body.subject);
-    replace(&shared, &roster, &caller, agent, Some(binding)).await
+    replace(&state, &roster, &caller, agent, Some(binding)).await
 }
 
 /// Unbind an account
@@ -82,13 +82,13 @@ async fn bind_identity(
 #[utoipa::path(delete, path = "/v1/identities/{agent}", tag = "agents",
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn unbind_identity(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let agent = account(&caller, &name)?;
-    replace(&shared, &roster, &caller, agent, None).await
+    replace(&state, &roster, &caller, agent, None).await
 }
 
 fn account(caller: &Caller, name: &str) -> Result<AgentId, Problem> {
@@ -104,7 +104,7 @@ fn account(caller: &Caller, name: &str) -> Result<AgentId, Problem> {
 }
 
 async fn replace(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     caller: &Caller,
     agent: AgentId,
@@ -114,12 +114,12 @@ async fn replace(
         let old = roster.binding(agent.clone()).await?;
         if new.is_none() || old != new {
             // First, because a retry that finds the new binding skips this.
-            revoke(shared, roster, &agent, None).await?;
+            revoke(state, roster, &agent, None).await?;
         }
         if !roster.rebind(agent.clone(), old, new).await? {
             return Err(Problem::retry_after(Code::Busy, 100));
         }
         Ok(StatusCode::NO_CONTENT)
     };
-    shared.audit_change(caller.event("identity_change").object(format!("agent:{}", agent.0)), change).await
+    state.audit_change(caller.event("identity_change").object(format!("agent:{}", agent.0)), change).await
 }

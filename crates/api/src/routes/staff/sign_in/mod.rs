@@ -65,41 +65,41 @@ pub(crate) fn admin_routes() -> Routes {
         (status = 403, description = "second_factor_required, second_factor_setup_required, no_group"),
         (status = 429, description = "too_many_attempts")))]
 async fn sign_in(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     origin: Origin,
     Body(body): Body<bodies::SignIn>,
 ) -> Result<Response, Problem> {
     if body.code.is_some() {
-        return sign_in_with_provider(&shared, &roster, &origin, body).await;
+        return sign_in_with_provider(&state, &roster, &origin, body).await;
     }
     let name = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
     let password =
         body.password.ok_or_else(|| Problem::malformed("password", "Please enter your password."))?;
     let credentials = Credentials { name, password, device: body.device };
-    Ok(Json(by_password::sign_in(&shared, &roster, &origin, credentials, None).await?).into_response())
+    Ok(Json(by_password::sign_in(&state, &roster, &origin, credentials, None).await?).into_response())
 }
 
 /// Signs in with an identity provider's authorization code.
 async fn sign_in_with_provider(
-    shared: &Arc<ApiState>,
+    state: &Arc<ApiState>,
     roster: &Roster,
     origin: &Origin,
     body: bodies::SignIn,
 ) -> Result<Response, Problem> {
-    let device = device(shared, body.device.as_deref())?;
-    let found = providers::complete_sign_in(shared, roster, body, &device).await;
+    let device = device(state, body.device.as_deref())?;
+    let found = providers::complete_sign_in(state, roster, body, &device).await;
     let account = found.as_ref().ok().map(|(agent, _)| agent);
-    record_sign_in(shared, origin, account, "sso", &device, found.is_ok());
+    record_sign_in(state, origin, account, "sso", &device, found.is_ok());
     let (agent, renewal) = found?;
-    roster.sign_in(shared, &agent, &device).await?;
-    Ok(Json(issue_token(shared, &agent, &device, renewal)?).into_response())
+    roster.sign_in(state, &agent, &device).await?;
+    Ok(Json(issue_token(state, &agent, &device, renewal)?).into_response())
 }
 
 /// Audits a sign-in. It omits an unknown name, which may be a password. The stored entry also omits the device of
 /// a failed attempt, which anyone can choose.
 fn record_sign_in(
-    shared: &ApiState,
+    state: &ApiState,
     origin: &Origin,
     account: Option<&AgentId>,
     method: &str,
@@ -110,56 +110,56 @@ fn record_sign_in(
         Some(agent) => origin.event(format!("agent:{}", agent.0), "sign_in"),
         None => origin.anonymous("sign_in"),
     };
-    shared.audit(event.actor.clone(), event.action, device.to_owned(), allowed);
+    state.audit(event.actor.clone(), event.action, device.to_owned(), allowed);
     let event = event.detail(method);
     if allowed {
-        shared.audit_entry(Class::Access, &event.object(device), Outcome::Done);
-    } else if let Some(log) = shared.audit_log.get() {
+        state.audit_entry(Class::Access, &event.object(device), Outcome::Done);
+    } else if let Some(log) = state.audit_log.get() {
         log.record_repeated(&event);
     }
 }
 
 /// When a sign-in that starts now ends: after every revocation of the device, even with clock skew.
 async fn sign_in_end(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     agent: &AgentId,
     device: &str,
 ) -> Result<Time, Problem> {
     roster.refresh_revocations_of(agent).await?;
     let cutoff = roster.access().and_then(|access| access.cutoff(agent, device)).unwrap_or(Time(0));
-    Ok(shared.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
+    Ok(state.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
 }
 
 /// Revokes on all nodes every token issued so far: those of one device, whose current sign-in ends at the
 /// given time, or those of all devices.
 pub(crate) async fn revoke(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     agent: &AgentId,
     device: Option<(&str, Time)>,
 ) -> Result<(), Problem> {
     let (device, until) = device.map(|(device, until)| (device.to_owned(), until)).unzip();
-    let cutoff = shared.runtime.now().plus(STAFF_TOKEN).max(until.unwrap_or(Time(0)));
+    let cutoff = state.runtime.now().plus(STAFF_TOKEN).max(until.unwrap_or(Time(0)));
     Ok(roster.revoke(Revocation { agent: agent.clone(), device, cutoff }).await?)
 }
 
 /// Verifies a password. Returns the attempt, which still counts against the rate limit, and the hash that
 /// matched, which may have been replaced meanwhile.
 async fn verify_password<'a>(
-    shared: &'a ApiState,
+    state: &'a ApiState,
     who: Who<'_>,
     password: String,
 ) -> Result<(Attempt<'a>, String), Problem> {
-    let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
-    let center = shared.center();
+    let attempt = state.attempts.begin(who, state.runtime.monotonic())?;
+    let center = state.center();
     let known =
         center.agents.get(&AgentId(who.agent.to_owned())).filter(|known| center.takes_password(known));
     let hash = known.map(|known| known.effective_password().to_owned());
-    match shared.passwords.verify(hash.clone(), password).await.map(|is_match| hash.filter(|_| is_match)) {
+    match state.passwords.verify(hash.clone(), password).await.map(|is_match| hash.filter(|_| is_match)) {
         Ok(Some(hash)) => Ok((attempt, hash)),
         Ok(None) => {
-            attempt.wrong(shared.runtime.monotonic());
+            attempt.wrong(state.runtime.monotonic());
             Err(Code::SignInFailed.into())
         }
         Err(busy) => {
@@ -169,9 +169,9 @@ async fn verify_password<'a>(
     }
 }
 
-fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
+fn device(state: &ApiState, given: Option<&str>) -> Result<String, Problem> {
     match given {
-        None => Ok(format!("device-{:08x}", shared.runtime.random() & 0xffff_ffff)),
+        None => Ok(format!("device-{:08x}", state.runtime.random() & 0xffff_ffff)),
         Some(device) if device.len() > DEVICE_BYTES => Err(Problem::too_large("device", DEVICE_BYTES as u64)),
         Some(device) => match line(device).into_owned() {
             device if device.is_empty() => {
@@ -188,10 +188,10 @@ fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
 /// automatically.
 #[utoipa::path(post, path = "/v1/agents/me/token", tag = "agents",
     responses((status = 200, body = SignedIn)))]
-async fn renew(shared: SharedState, caller: Caller) -> Result<Json<SignedIn>, Problem> {
+async fn renew(state: SharedState, caller: Caller) -> Result<Json<SignedIn>, Problem> {
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
-    issue_token(&shared, agent, device, renewal).map(Json)
+    issue_token(&state, agent, device, renewal).map(Json)
 }
 
 /// Sign the device out
@@ -199,17 +199,17 @@ async fn renew(shared: SharedState, caller: Caller) -> Result<Json<SignedIn>, Pr
 /// Revokes every token of this device and ends its streams: on this node at once, on the others within a
 /// second.
 #[utoipa::path(post, path = "/v1/sign-out", tag = "agents", responses((status = 204)))]
-async fn sign_out(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
+async fn sign_out(state: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
-    let revoked = revoke(&shared, &roster, agent, Some((device, renewal.until))).await;
+    let revoked = revoke(&state, &roster, agent, Some((device, renewal.until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
-    match roster.ask_agent(agent.clone(), shared.draw_id(), act).await {
+    match roster.ask_agent(agent.clone(), state.draw_id(), act).await {
         // The agent's last device has gone offline, or this is a retry.
         Ok(_) | Err(RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::Ended)) => revoked?,
         Err(error) => return Err(error.into()),
     }
-    shared.audit_access(&caller.event("sign_out").object(device), true);
+    state.audit_access(&caller.event("sign_out").object(device), true);
     Ok(StatusCode::NO_CONTENT.into_response())
 }

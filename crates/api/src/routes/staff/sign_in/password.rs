@@ -66,13 +66,13 @@ pub(super) fn validate_new(new: &str) -> Result<(), Problem> {
     responses((status = 200, body = SignedIn), (status = 403, description = "wrong_password"),
         (status = 409, description = "no_password"), (status = 429, description = "too_many_attempts")))]
 async fn change_password(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Body(body): Body<PasswordChange>,
 ) -> Result<Json<SignedIn>, Problem> {
     let (agent, device) = caller.agent()?;
-    let center = shared.center();
+    let center = state.center();
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     let known =
         center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
@@ -80,32 +80,32 @@ async fn change_password(
     let event = caller.event(ACTION).object(caller.name());
     let who = Who { agent: &agent.0, device: Some(device), address: caller.origin.address };
     // A successful attempt stays counted too, because each change stores a row.
-    let (_, old) = verify_password(&shared, who, body.current).await.map_err(|problem| {
-        shared.audit_repeated(&event);
+    let (_, old) = verify_password(&state, who, body.current).await.map_err(|problem| {
+        state.audit_repeated(&event);
         match problem.code {
             Code::SignInFailed => Problem { field: Some("current".into()), ..Code::WrongPassword.into() },
             _ => problem,
         }
     })?;
-    let new = shared.passwords.hash(body.new).await?;
+    let new = state.passwords.hash(body.new).await?;
     let mark = if renewal.is_by_password(known) { password_mark(&new) } else { renewal.mark };
     let change = async {
         let is_changed = roster.change_password(agent.clone(), old, new).await?;
         if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
     };
-    shared.audit_change(event, change).await?;
-    sign_out_after_change(&shared, &roster, agent, Some(device)).await;
-    issue_token(&shared, agent, device, Renewal { mark, ..renewal }).map(Json)
+    state.audit_change(event, change).await?;
+    sign_out_after_change(&state, &roster, agent, Some(device)).await;
+    issue_token(&state, agent, device, Renewal { mark, ..renewal }).map(Json)
 }
 
 /// The devices' tokens have ended, so a failure only leaves them listed as signed in until they time out.
 pub(super) async fn sign_out_after_change(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     agent: &AgentId,
     except: Option<&str>,
 ) {
-    if let Err(error) = roster.sign_out_others(shared, agent, except).await {
+    if let Err(error) = roster.sign_out_others(state, agent, except).await {
         tracing::warn!(agent = agent.0, %error, "cannot sign out the other devices after a password change");
     }
 }

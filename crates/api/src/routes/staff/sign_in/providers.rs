@@ -65,9 +65,9 @@ struct Provider<'a> {
 /// List sign-in methods
 #[utoipa::path(get, path = "/v1/sign-in", tag = "agents", security(()), operation_id = "ways",
     responses((status = 200, body = SignInMethods)))]
-async fn methods(shared: SharedState) -> Response {
-    let center = shared.center();
-    let shared = &shared;
+async fn methods(state: SharedState) -> Response {
+    let center = state.center();
+    let state = &state;
     let mut pending = Vec::new();
     for (name, provider) in &center.sign_in {
         pending.push(async move {
@@ -75,7 +75,7 @@ async fn methods(shared: SharedState) -> Response {
                 provider: name,
                 title: provider.title.as_deref().unwrap_or(name),
                 issuer: &provider.issuer,
-                authorize: shared.providers.authorization_endpoint(provider, &*shared.runtime).await.ok(),
+                authorize: state.providers.authorization_endpoint(provider, &*state.runtime).await.ok(),
                 client: &provider.client,
                 scope: &provider.scope,
             }
@@ -90,12 +90,12 @@ async fn methods(shared: SharedState) -> Response {
 
 /// Completes a single sign-on: the account, and the sign-in that its tokens belong to.
 pub async fn complete_sign_in(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     body: bodies::SignIn,
     device: &str,
 ) -> Result<(AgentId, Renewal), Problem> {
-    let center = shared.center();
+    let center = state.center();
     let (name, provider) = find_provider(&center, body.provider.as_deref())?;
     let required = |field: &'static str, value: Option<String>| match value {
         Some(value) if value.len() > PARAMETER_BYTES => {
@@ -110,25 +110,25 @@ pub async fn complete_sign_in(
         nonce: required("nonce", body.nonce)?,
         redirect: required("redirect", body.redirect)?,
     };
-    let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await;
-    record_health(shared, name, identity.as_ref().err());
+    let identity = state.providers.exchange(provider, &callback, &*state.runtime).await;
+    record_health(state, name, identity.as_ref().err());
     let agent = accounts::resolve(roster, name, provider, identity?).await?;
-    if shared.center().agents.get(&agent).is_some_and(|known| known.disabled) {
+    if state.center().agents.get(&agent).is_some_and(|known| known.disabled) {
         let detail = "This account is disabled. Ask an admin to enable it.";
         return Err(Problem { detail: detail.into(), ..Code::SignInFailed.into() });
     }
-    let until = sign_in_end(shared, roster, &agent, device).await?;
+    let until = sign_in_end(state, roster, &agent, device).await?;
     Ok((agent, Renewal::by_way(name, until)))
 }
 
 /// Anyone can send an invalid code, so a rejection says nothing about the provider.
-fn record_health(shared: &ApiState, name: &str, error: Option<&Problem>) {
+fn record_health(state: &ApiState, name: &str, error: Option<&Problem>) {
     let result = match error {
         None => Ok(()),
         Some(problem) if problem.code == Code::ProviderUnavailable => Err(problem.detail.to_string()),
         Some(_) => return,
     };
-    shared.outbound.get().inspect(|outbound| outbound.health().record(Kind::SignIn, name, result));
+    state.outbound.get().inspect(|outbound| outbound.health().record(Kind::SignIn, name, result));
 }
 
 /// The named provider. The name is optional if only one is configured.

@@ -56,13 +56,13 @@ struct SecondFactorSignIn {
     responses((status = 200, body = SignedIn), (status = 401, description = "sign_in_failed"),
         (status = 403, description = "wrong_code"), (status = 429, description = "too_many_attempts")))]
 async fn sign_in_with_second_factor(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     origin: Origin,
     Body(body): Body<SecondFactorSignIn>,
 ) -> Result<Json<SignedIn>, Problem> {
     let credentials = Credentials { name: body.agent, password: body.password, device: body.device };
-    by_password::sign_in(&shared, &roster, &origin, credentials, Some(body.code.as_str())).await.map(Json)
+    by_password::sign_in(&state, &roster, &origin, credentials, Some(body.code.as_str())).await.map(Json)
 }
 
 /// The account that is about to get a second factor.
@@ -92,14 +92,14 @@ struct SecondFactorSecret {
     request_body = SecondFactorAccount,
     responses((status = 200, body = SecondFactorSecret), (status = 401, description = "sign_in_failed"), (status = 429, description = "too_many_attempts")))]
 async fn create_second_factor_secret(
-    shared: SharedState,
+    state: SharedState,
     origin: Origin,
     Body(body): Body<SecondFactorAccount>,
 ) -> Result<Json<SecondFactorSecret>, Problem> {
     let credentials = Credentials { name: body.agent, password: body.password, device: body.device };
-    let (verified, attempt) = by_password::verify(&shared, &origin, credentials).await?;
+    let (verified, attempt) = by_password::verify(&state, &origin, credentials).await?;
     attempt.untried();
-    let secret = rules::new_secret(&*shared.runtime);
+    let secret = rules::new_secret(&*state.runtime);
     let name: String = form_urlencoded::byte_serialize(verified.agent.0.as_bytes()).collect();
     let uri = format!("otpauth://totp/Holdfast:{name}?secret={secret}&issuer=Holdfast");
     Ok(Json(SecondFactorSecret { secret, uri }))
@@ -139,20 +139,20 @@ struct SecondFactorEnabled {
     responses((status = 200, body = SecondFactorEnabled), (status = 401, description = "sign_in_failed"),
         (status = 403, description = "wrong_code, second_factor_required"), (status = 429, description = "too_many_attempts")))]
 async fn enable_second_factor(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     origin: Origin,
     Body(body): Body<NewSecondFactor>,
 ) -> Result<Json<SecondFactorEnabled>, Problem> {
     let NewSecondFactor { agent: name, password, secret, code, current_code, device } = body;
     // The attempt stays counted, because each one stores audit entries.
-    let (verified, _) = by_password::verify(&shared, &origin, Credentials { name, password, device }).await?;
+    let (verified, _) = by_password::verify(&state, &origin, Credentials { name, password, device }).await?;
     let agent = &verified.agent;
-    let now = shared.runtime.now();
+    let now = state.runtime.now();
     let step = rules::time_step(&secret, &code, now)
         .ok_or_else(|| Problem { field: Some("code".into()), ..Code::WrongCode.into() })?;
-    let recovery_codes = rules::new_recovery_codes(&*shared.runtime);
-    let cipher = SecretCipher::new(shared.center(), agent, &*shared.runtime);
+    let recovery_codes = rules::new_recovery_codes(&*state.runtime);
+    let cipher = SecretCipher::new(state.center(), agent, &*state.runtime);
     let stored = cipher.encrypt(&secret)?;
     let enable = |row: &mut AccountSecurity| -> Result<(), Problem> {
         let is_retry = rules::has_secret(row, &cipher, &secret);
@@ -164,14 +164,14 @@ async fn enable_second_factor(
     };
     let change = async {
         roster.update_security(agent, enable).await??;
-        revoke(&shared, &roster, agent, None).await
+        revoke(&state, &roster, agent, None).await
     };
     let actor = format!("agent:{}", agent.0);
-    shared.audit_change(origin.event(actor.clone(), ACTION).object(actor).detail("enabled"), change).await?;
-    roster.sign_out_others(&shared, agent, Some(&verified.device)).await?;
-    let until = sign_in_end(&shared, &roster, agent, &verified.device).await?;
-    verified.record(&shared, &origin, true, true);
-    let signed_in = verified.start(&shared, &roster, until).await?;
+    state.audit_change(origin.event(actor.clone(), ACTION).object(actor).detail("enabled"), change).await?;
+    roster.sign_out_others(&state, agent, Some(&verified.device)).await?;
+    let until = sign_in_end(&state, &roster, agent, &verified.device).await?;
+    verified.record(&state, &origin, true, true);
+    let signed_in = verified.start(&state, &roster, until).await?;
     Ok(Json(SecondFactorEnabled { signed_in, recovery_codes }))
 }
 
@@ -196,13 +196,13 @@ struct RecoveryCodes {
     responses((status = 200, body = RecoveryCodes), (status = 403, description = "wrong_code"),
         (status = 429, description = "too_many_attempts")))]
 async fn renew_recovery_codes(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Body(body): Body<SecondFactorCode>,
 ) -> Result<Json<RecoveryCodes>, Problem> {
-    let recovery_codes = rules::new_recovery_codes(&*shared.runtime);
-    change_own(&shared, &roster, &caller, &body.code, OwnChange::RecoveryCodes(&recovery_codes)).await?;
+    let recovery_codes = rules::new_recovery_codes(&*state.runtime);
+    change_own(&state, &roster, &caller, &body.code, OwnChange::RecoveryCodes(&recovery_codes)).await?;
     Ok(Json(RecoveryCodes { recovery_codes }))
 }
 
@@ -213,16 +213,16 @@ async fn renew_recovery_codes(
     responses((status = 204), (status = 403, description = "wrong_code, not_allowed"),
         (status = 429, description = "too_many_attempts")))]
 async fn remove_second_factor(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Body(body): Body<SecondFactorCode>,
 ) -> Result<StatusCode, Problem> {
-    if by_password::requires_second_factor(&shared, caller.agent()?.0) {
+    if by_password::requires_second_factor(&state, caller.agent()?.0) {
         let detail = "Your account must have a second factor. You can replace it, but not remove it.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
-    change_own(&shared, &roster, &caller, &body.code, OwnChange::Remove).await?;
+    change_own(&state, &roster, &caller, &body.code, OwnChange::Remove).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -233,14 +233,14 @@ enum OwnChange<'a> {
 }
 
 async fn change_own(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     caller: &Caller,
     code: &str,
     change: OwnChange<'_>,
 ) -> Result<(), Problem> {
-    let ((agent, _), now) = (caller.agent()?, shared.runtime.now());
-    let cipher = SecretCipher::new(shared.center(), agent, &*shared.runtime);
+    let ((agent, _), now) = (caller.agent()?, state.runtime.now());
+    let cipher = SecretCipher::new(state.center(), agent, &*state.runtime);
     let apply = |row: &mut AccountSecurity| -> Result<(), Problem> {
         if row.secret.is_none() {
             return Err(Problem::field(Code::WrongCode, "code", "This account has no second factor."));
@@ -257,7 +257,7 @@ async fn change_own(
         OwnChange::Remove => "removed",
     };
     let event = caller.event(ACTION).object(caller.name()).detail(detail);
-    shared.audit_change(event, async { roster.update_security(agent, apply).await? }).await
+    state.audit_change(event, async { roster.update_security(agent, apply).await? }).await
 }
 
 /// Reset an agent's second factor
@@ -266,21 +266,19 @@ async fn change_own(
 #[utoipa::path(delete, path = "/v1/admin/agents/{agent}/second-factor", tag = "admin",
     responses((status = 204), (status = 404, description = "not_found")))]
 async fn reset_second_factor(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    let center = shared.center();
-    let now = shared.runtime.now();
+    let center = state.center();
+    let now = state.runtime.now();
     let (agent, _) = find_agent(&center, &name)?;
     let reset = async {
         roster.update_security(agent, |row| rules::remove(row, now)).await?;
-        revoke(&shared, &roster, agent, None).await?;
-        roster.sign_out_others(&shared, agent, None).await?;
+        revoke(&state, &roster, agent, None).await?;
+        roster.sign_out_others(&state, agent, None).await?;
         Ok(StatusCode::NO_CONTENT)
     };
-    shared
-        .audit_change(caller.event(ACTION).object(format!("agent:{}", agent.0)).detail("reset"), reset)
-        .await
+    state.audit_change(caller.event(ACTION).object(format!("agent:{}", agent.0)).detail("reset"), reset).await
 }

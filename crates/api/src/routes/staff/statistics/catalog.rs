@@ -62,8 +62,8 @@ impl MetricInfo {
 /// List the metrics of reports, with their definitions
 #[utoipa::path(get, path = "/v1/statistics/metrics", tag = "statistics",
     responses((status = 200, body = MetricCatalog)))]
-async fn list_metrics(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
-    let center = shared.center();
+async fn list_metrics(state: SharedState, caller: Caller) -> Result<Response, Problem> {
+    let center = state.center();
     let reports = caller.reports()?;
     let sample = reports.is_sample().await?;
     let catalog = MetricCatalog {

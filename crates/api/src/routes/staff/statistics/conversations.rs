@@ -81,13 +81,8 @@ struct Contribution<'a> {
         ("service_level" = Option<u32>, Query), ("limit" = Option<usize>, Query),
         ("comments" = Option<bool>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = ContributionList)))]
-async fn list_conversations(
-    shared: SharedState,
-
-    caller: Caller,
-    params: Params,
-) -> Result<Response, Problem> {
-    let center = shared.center();
+async fn list_conversations(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let center = state.center();
     let reports = caller.reports()?;
     let selection = params::selection(&params)?;
     let query = DrillDown {
@@ -101,7 +96,7 @@ async fn list_conversations(
     let cursor = params.text("cursor").map(|text| Cursor::parse(text).ok_or_else(invalid)).transpose()?;
     let has_comments = params.choice("comments", &FLAG)?.unwrap_or(false);
 
-    let _permit = REPORTS.admit(&*shared.runtime).await?;
+    let _permit = REPORTS.admit(&*state.runtime).await?;
     let page = reports.drill_down(query, cursor).await?;
     let mut heads = Vec::with_capacity(page.contributions.len());
     for chunk in page.contributions.chunks(CONCURRENT_READS) {

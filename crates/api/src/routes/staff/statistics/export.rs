@@ -33,16 +33,16 @@ pub(super) fn routes() -> Routes {
         ("zone" = Option<String>, Query), ("unit" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, content((String = "text/csv"), (Binary = "application/vnd.apache.parquet")))))]
-async fn export(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+async fn export(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let units = caller.report_units(Permission::ExportReports, params::names(&params, "unit")?);
-    let units = units.inspect_err(|_| shared.audit_access(&caller.event(AUDITED), false))?;
-    let center = shared.center();
+    let units = units.inspect_err(|_| state.audit_access(&caller.event(AUDITED), false))?;
+    let center = state.center();
     let dataset = dataset(&params)?;
     let period = params::period(&center, &params)?;
     let csv = params::csv_format(&params)?;
     let format = params.choice("format", &[("csv", csv), ("parquet", Format::Parquet)])?.unwrap_or(csv);
 
-    let permit = EXPORTS.admit(&*shared.runtime).await?;
+    let permit = EXPORTS.admit(&*state.runtime).await?;
     let zone = period.zone();
     let listed = units.iter().map(String::as_str).collect::<Vec<_>>().join(",");
     let from = zone.format(period.start());
@@ -53,9 +53,9 @@ async fn export(shared: SharedState, caller: Caller, params: Params) -> Result<R
     let reader = caller.dataset(dataset, period, units)?;
     let mut download = Download { reader, writer, _permit: permit };
     // The first read precedes the headers, so that an unavailable store is an ordinary error.
-    shared.audit_change(event, async { download.read().await.map_err(problem) }).await?;
-    let (sender, body) = BodySender::channel(shared.runtime.clone());
-    shared.runtime.spawn(Box::pin(async move {
+    state.audit_change(event, async { download.read().await.map_err(problem) }).await?;
+    let (sender, body) = BodySender::channel(state.runtime.clone());
+    state.runtime.spawn(Box::pin(async move {
         if let Err(error) = download.send(sender).await {
             tracing::warn!(error = %error, "an export failed midway, and its response is aborted");
         }

@@ -121,7 +121,7 @@ struct PartyStatistics<'a> {
     params(("time" = Option<String>, Query), ("through" = Option<String>, Query)),
     responses((status = 200, body = RecordStatistics), (status = 404, description = "no_session")))]
 async fn statistics(
-    shared: SharedState,
+    state: SharedState,
 
     caller: Caller,
     Session(session): Session,
@@ -129,7 +129,7 @@ async fn statistics(
 ) -> Result<Response, Problem> {
     let basis = params.choice("time", &[("clock", Basis::Clock), ("business", Basis::Business)])?;
     let record = caller.record(session, through_session(&params)?, Read::Summary).await?;
-    let _turn = REPORTS.admit(&*shared.runtime).await?;
+    let _turn = REPORTS.admit(&*state.runtime).await?;
     let (breakdown, seq) = record.figures().await?;
     let options = Options { basis: basis.unwrap_or_default(), threshold: None };
     Ok(Json(RecordStatistics::new(session, seq, &breakdown, options)).into_response())

@@ -170,8 +170,8 @@ impl Serialize for Breakdowns<'_> {
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, content((Report = "application/json"), (String = "text/csv"),
         (Binary = "application/vnd.apache.parquet")))))]
-async fn report(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let center = shared.center();
+async fn report(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let center = state.center();
     let reports = caller.reports()?;
     let selection = params::selection(&params)?;
     let period = params::period(&center, &params)?;
@@ -181,7 +181,7 @@ async fn report(shared: SharedState, caller: Caller, params: Params) -> Result<R
         [("json", None), ("csv", Some(params::csv_format(&params)?)), ("parquet", Some(Format::Parquet))];
     let format = params.choice("format", &formats)?.flatten();
 
-    let mut turn = REPORTS.admit(&*shared.runtime).await?;
+    let mut turn = REPORTS.admit(&*state.runtime).await?;
     // The status is read first, so that the rows are at least as current as it claims.
     let status = reports.status().await?;
     let is_sample = reports.is_sample().await?;
@@ -193,13 +193,13 @@ async fn report(shared: SharedState, caller: Caller, params: Params) -> Result<R
         } else {
             // A waiting request must hold no rows.
             drop((report, turn));
-            turn = LARGE_REPORTS.admit(&*shared.runtime).await?;
+            turn = LARGE_REPORTS.admit(&*state.runtime).await?;
             report = reports.report(selection, &period, step).await?;
         }
     }
 
     let output = Output { center, report, columns, status, is_sample };
-    let body = turn.stream(&shared.runtime, move |writer| output.write(format, writer)).await?;
+    let body = turn.stream(&state.runtime, move |writer| output.write(format, writer)).await?;
     Ok(match format {
         Some(format) => params::attachment("report", format, body),
         None => json_response(body),

@@ -64,12 +64,12 @@ struct UnansweredQuestion {
         ("unit" = Option<String>, Query), ("service" = Option<String>, Query), ("channel" = Option<String>, Query)),
     responses((status = 200, body = UnansweredQuestions), (status = 503, description = "search_unavailable")))]
 async fn list_unanswered_questions(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     params: Params,
 ) -> Result<Json<UnansweredQuestions>, Problem> {
     let units = caller.report_units(Permission::ReadReports, names(&params, "unit")?)?;
-    let (period, mut filters) = (period(&shared.center(), &params)?, vec![unanswered_filter()]);
+    let (period, mut filters) = (period(&state.center(), &params)?, vec![unanswered_filter()]);
     for (key, parameter) in [(Key::Service, "service"), (Key::Channel, "channel")] {
         let any_of = Vec::from_iter(names(&params, parameter)?);
         filters.extend((!any_of.is_empty()).then(|| Filter { any_of, ..key.is("") }));
@@ -79,11 +79,11 @@ async fn list_unanswered_questions(
     let records = caller.records(&params, &RecordQuery::default(), ListUse::Search).await?.within(&units);
     let search =
         records.search(Request { filters, from, to, limit: QUESTIONS_MAX, ..Request::default() }).await?;
-    let results = run(&shared, search, |id| questions_of(&records, SessionId(id))).await?;
+    let results = run(&state, search, |id| questions_of(&records, SessionId(id))).await?;
     let mut questions: Vec<UnansweredQuestion> = results.entries.into_iter().flatten().collect();
     questions.sort_by_key(|question| Reverse((question.at.0.0, question.seq)));
     questions.truncate(QUESTIONS_MAX);
-    let catalog = shared.knowledge.get().ok_or(Code::Closing)?.latest().await.map_err(problem)?;
+    let catalog = state.knowledge.get().ok_or(Code::Closing)?.latest().await.map_err(problem)?;
     for question in &mut questions {
         let article =
             question.article.as_ref().and_then(|id| catalog.get(id)).filter(|it| it.is_for(&question.unit));

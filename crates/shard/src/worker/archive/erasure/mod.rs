@@ -49,7 +49,7 @@ impl Worker {
             self.pending_gauges.forget(*session);
         }
         self.erasing.insert(id.clone());
-        let erasure = Erasure { shared: self.shared.clone(), writes: self.writes.clone(), request };
+        let erasure = Erasure { services: self.services.clone(), writes: self.writes.clone(), request };
         self.wait(async move {
             let phase = Phase::Marked(erasure.mark(is_quarantined).await.map(Box::new));
             Completion::Erasure(Box::new(ErasureStep { id, reply, phase }))
@@ -91,7 +91,7 @@ impl Worker {
         }
         if let JournalId::Session(session) = journal.id {
             self.withdraw_others(journal, session, &[]);
-            self.shared.overviews.session((self.shard, self.epoch), &Session::new(session));
+            self.services.overviews.session((self.shard, self.epoch), &Session::new(session));
         }
         Self::end_streams(journal, false);
         Ok(std::mem::take(&mut journal.held).into())
@@ -155,8 +155,8 @@ impl Worker {
         }
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
-        let rows = self.shared.rows.clone();
-        let runtime = self.shared.runtime.clone();
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
         self.wait(async move {
             store(&*rows, &*runtime, vec![marker.put(&id)]).await;
             store(&*rows, &*runtime, unlists).await;

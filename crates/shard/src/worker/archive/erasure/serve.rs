@@ -20,7 +20,7 @@ impl Worker {
             ToSession::Agent(agent, message) => return self.deny_archived(agent, message),
             ToSession::Detach(_) => return,
         };
-        let reader = self.shared.contacts();
+        let reader = self.services.contacts();
         self.wait(async move {
             // The head is the stub, or is about to be replaced by it.
             let error = match reader.stored_head_and_link(session).await {

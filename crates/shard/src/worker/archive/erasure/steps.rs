@@ -25,7 +25,7 @@ const IDS_PER_WRITE: usize = 64;
 
 /// An erasure whose marker is not stored yet.
 pub(super) struct Erasure {
-    pub(super) shared: WorkerServices,
+    pub(super) services: WorkerServices,
     pub(super) writes: BackgroundWrites,
     pub(super) request: ErasureRequest,
 }
@@ -60,7 +60,7 @@ impl Erasure {
     async fn keep_message_ids(&self, inventory: &Inventory) {
         let Some(head) = inventory.heads.first() else { return };
         let thread = head.thread.unwrap_or(head.id);
-        let now = self.shared.runtime.now();
+        let now = self.services.runtime.now();
         for ids in inventory.channel_ids.chunks(IDS_PER_WRITE) {
             let rows = ids.iter().filter_map(|id| message_ids::put(thread, id, now)).collect();
             self.store(rows).await;
@@ -72,11 +72,11 @@ impl Erasure {
     async fn keep_fingerprints(&self, inventory: &Inventory) -> Result<(), RequestError> {
         let Inventory { heads, quotable, .. } = inventory;
         let Some(head) = heads.first() else { return Ok(()) };
-        let center = self.shared.centers.current();
+        let center = self.services.centers.current();
         let channel = head.channel.as_deref().and_then(|name| center.configured_channel(name));
         let is_emailed = quotable.has_email_target || channel.is_some_and(|it| it.mailbox().is_some());
-        let prints = self.shared.fingerprints();
-        let is_kept = is_emailed && !self.shared.has_expired(head);
+        let prints = self.services.fingerprints();
+        let is_kept = is_emailed && !self.services.has_expired(head);
         let mut rows = Vec::new();
         if !is_kept {
             rows = prints.expire_redacted(head).await.map_err(|error| unavailable(&error))?;
@@ -92,16 +92,16 @@ impl Erasure {
         let Some(channel) = head.channel.as_ref().filter(|_| is_kept && head.topic().is_none()) else {
             return Ok(());
         };
-        let book = AddressBook::new(self.shared.rows.clone(), self.shared.hasher.clone());
+        let book = AddressBook::new(self.services.rows.clone(), self.services.hasher.clone());
         for id in &quotable.message_ids {
-            book.store_parent((channel, id), head.id, self.shared.runtime.now()).await?;
+            book.store_parent((channel, id), head.id, self.services.runtime.now()).await?;
         }
         Ok(())
     }
 
     /// What is stored; `None` if the journal may not be erased yet. The record is read last (rule 5).
     async fn inventory(&self, is_quarantined: bool) -> Result<Option<Inventory>, ReadError> {
-        let rows = &*self.shared.rows;
+        let rows = &*self.services.rows;
         let id = &self.request.journal;
         let is_empty = match journals::unarchived(rows, id).await {
             Ok(Unarchived::Empty) => true,
@@ -123,11 +123,11 @@ impl Erasure {
     /// Whether the agent's next day is over too. A new day starts from the record of the one before.
     async fn is_succeeded(&self, agent: &AgentId, run: u32) -> Result<bool, ReadError> {
         let next = JournalId::Agent(agent.clone(), run.saturating_add(1));
-        Ok(reading::proof(&*self.shared.rows, &next).await?.is_some())
+        Ok(reading::proof(&*self.services.rows, &next).await?.is_some())
     }
 
     async fn store(&self, mutations: Vec<Mutation>) {
-        store(&*self.shared.rows, &*self.shared.runtime, mutations).await;
+        store(&*self.services.rows, &*self.services.runtime, mutations).await;
     }
 }
 
@@ -135,7 +135,7 @@ impl Prepared {
     /// Deletes everything but the marker and the stub. The stub and the change row go before the files, so that
     /// an unavailable file store does not keep the conversation in lists and in search.
     pub(super) async fn clear(self) -> Result<Marker, RequestError> {
-        let Erasure { shared, request, .. } = &self.erasure;
+        let Erasure { services, request, .. } = &self.erasure;
         match request.journal {
             JournalId::Session(session) => {
                 let unit = self.replace_head(session).await.map_err(|_| RequestError::Unknown)?;
@@ -147,7 +147,7 @@ impl Prepared {
         for delete in self.inventory.deletes() {
             self.erasure.store(vec![delete]).await;
         }
-        shared.fence_checks.confirm().await;
+        services.fence_checks.confirm().await;
         Ok(self.marker)
     }
 
@@ -162,7 +162,7 @@ impl Prepared {
         }
         self.erasure.store(deletes).await;
         if heads.iter().any(|head| head.identity.is_some()) {
-            for delete in claims::unlist(&*self.erasure.shared.rows, session).await? {
+            for delete in claims::unlist(&*self.erasure.services.rows, session).await? {
                 self.erasure.store(vec![delete]).await;
             }
         }
@@ -176,7 +176,7 @@ impl Prepared {
             let month = month(head.started);
             let names = shared_index_names(&head);
             let entries = names.iter().map(|name| record::index(name, &month, head.started, &id, 1));
-            rows.extend(self.erasure.shared.list_writer.place(entries));
+            rows.extend(self.erasure.services.list_writer.place(entries));
             rows.extend(threads::list_imported(&head));
         }
         self.erasure.store(rows).await;
@@ -185,24 +185,24 @@ impl Prepared {
 
     /// The deletes of the workbin or follow-up row, and of the index rows by contact attribute.
     async fn index_deletes(&self, head: &Head) -> Result<Vec<Mutation>, ReadError> {
-        let shared = &self.erasure.shared;
-        let mut deletes = erase_attribute_rows(&*shared.rows, head, &shared.hasher).await?;
+        let services = &self.erasure.services;
+        let mut deletes = erase_attribute_rows(&*services.rows, head, &services.hasher).await?;
         deletes.extend(workbins::erase_rows(head));
         Ok(deletes)
     }
 
     async fn announce(&self, unit: String) {
-        let Erasure { shared, request, .. } = &self.erasure;
+        let Erasure { services, request, .. } = &self.erasure;
         let subject = Subject::Journal(request.journal.clone());
         let seq = Seq(self.marker.events);
         let change = Change { at: Time(0), subject, seq, state: ChangeState::Erased, unit };
-        changes::announce(&*shared.rows, &*shared.runtime, change).await;
+        changes::announce(&*services.rows, &*services.runtime, change).await;
     }
 
     /// After a failure the events stay, because nothing else names the files.
     async fn delete_files(&self, session: SessionId) -> Result<(), RequestError> {
         for key in &self.inventory.files {
-            let deleter = self.erasure.shared.erasure_ports.get().ok_or(RequestError::Closing)?;
+            let deleter = self.erasure.services.erasure_ports.get().ok_or(RequestError::Closing)?;
             if !deleter.files.delete(session, *key).await {
                 return Err(RequestError::Unknown);
             }

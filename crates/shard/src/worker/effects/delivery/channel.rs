@@ -233,7 +233,7 @@ impl Worker {
     ) -> Option<BoxFuture<AttemptResult>> {
         let next = at.session.next_send()?;
         let conversation = (Arc::new(at.session.clone()), at.state.target.address.clone());
-        let restored = self.shared.status.get().restored_at;
+        let restored = self.services.status.get().restored_at;
         let attempt = send((self.event_source(at.journal), sender), conversation, (next, restored));
         Some(Box::pin(async move {
             AttemptResult::Channel(next, attempt.await.unwrap_or_else(|error| unreadable(&error)))
@@ -287,7 +287,7 @@ impl Worker {
             return Some(report(send, DeliveryOutcome::Failed, expired));
         }
         run.channel.retried = (send.position, send.part);
-        run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
+        run.retry_at = backoff.next_attempt(&outcome, at.now, self.services.runtime.random());
         if outcome == Outcome::Unknown {
             run.retry_at = run.retry_at.max(at.now.plus(UNKNOWN_WAIT));
         } else if let Outcome::Ambiguous { may_be_sent, .. } = outcome {
@@ -304,7 +304,7 @@ impl Worker {
         pace.typing_since = None;
         let Sent { provider_id, fallback, more, .. } = sent;
         let provider_id = provider_id.filter(|id| (1..=PROVIDER_ID_BYTES).contains(&id.len()));
-        let id = provider_id.as_ref().map(|id| addresses::message_id(&self.shared.hasher, name, id));
+        let id = provider_id.as_ref().map(|id| addresses::message_id(&self.services.hasher, name, id));
         let accepted = outcome_of(send, DeliveryOutcome::Sent, None);
         record(
             DeliveryRecorded {
@@ -338,11 +338,11 @@ impl Worker {
             return;
         }
         run.channel.typing_since = typing.on.then_some(now);
-        let sent = self.shared.outside.typing(TypingIndicator {
+        let sent = self.services.outside.typing(TypingIndicator {
             session: session.id(),
             name: target.name.clone(),
-            center: self.shared.centers.current(),
-            live_nodes: self.shared.levels.live_nodes(),
+            center: self.services.centers.current(),
+            live_nodes: self.services.levels.live_nodes(),
             address: target.address.clone(),
             last_inbound: last_inbound(session),
             on: typing.on,

@@ -188,7 +188,7 @@ impl Worker {
 
     fn situation<'a>(&self, journal: &'a OpenJournal, target: TargetId) -> Option<Situation<'a>> {
         let session = journal.session()?;
-        let center = self.shared.centers.current();
+        let center = self.services.centers.current();
         let now = self.now();
         Some(Situation { journal, session, state: session.target(target)?, center, now })
     }
@@ -197,7 +197,7 @@ impl Worker {
         let Some(at) = self.situation(journal, run.target) else { return Plan::Idle };
         let pending = at.session.pending_deliveries().find(|(state, _)| state.id == run.target);
         let Some((state, not_before)) = pending else { return Plan::Idle };
-        let status = self.shared.status.get();
+        let status = self.services.status.get();
         if let Some(failure) = status.restored_at.and_then(|restored| channel::fail_restored(&at, restored)) {
             return Plan::Report(failure);
         }
@@ -219,12 +219,12 @@ impl Worker {
     fn start_attempt(&mut self, journal: &OpenJournal, run: &mut Run) -> Option<()> {
         let at = self.situation(journal, run.target)?;
         let sender = Sender {
-            port: self.shared.outside.clone(),
+            port: self.services.outside.clone(),
             session: at.session.id(),
             service: at.session.service().to_owned(),
             name: at.state.target.name.clone(),
             center: at.center.clone(),
-            live_nodes: self.shared.levels.live_nodes(),
+            live_nodes: self.services.levels.live_nodes(),
         };
         let attempt = match at.state.target.kind {
             TargetKind::Channel => self.attempt_channel(&at, sender)?,
@@ -301,7 +301,7 @@ impl Worker {
             return Duration::ZERO;
         }
         self.is_draining = true;
-        let over = self.shared.runtime.sleep(Duration::from_millis(DRAIN_FOR));
+        let over = self.services.runtime.sleep(Duration::from_millis(DRAIN_FOR));
         self.wait(async move {
             over.await;
             Completion::DrainOver

@@ -86,12 +86,12 @@ impl Worker {
             events: Vec::new(),
             authors: std::collections::BTreeMap::new(),
             secret: self
-                .shared
+                .services
                 .status
                 .get()
                 .customer_keys
-                .signing(self.shared.runtime.now())
-                .unwrap_or(self.shared.secret),
+                .signing(self.services.runtime.now())
+                .unwrap_or(self.services.secret),
         });
         Some(Box::pin(async move {
             let filled = fill(&mut notification, &source, reader.as_ref(), after).await;
@@ -146,7 +146,7 @@ impl Worker {
             | Outcome::Ambiguous { .. } => {
                 meter::count(at.state.target.kind, &at.state.target.name, "retrying");
                 run.due_since = Some(since);
-                run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
+                run.retry_at = backoff.next_attempt(&outcome, at.now, self.services.runtime.random());
                 // Staff see the first delay of an email.
                 let is_first = at.state.target.kind == TargetKind::Email && !at.session.is_email_delayed();
                 ended(range.last, DeliveryOutcome::Retrying, Some(delay_cause(outcome).filter(|_| is_first)?))

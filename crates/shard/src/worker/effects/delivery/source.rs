@@ -37,7 +37,7 @@ impl Worker {
             Item::Session(event) => Some(event.clone()),
             Item::Agent(_) => None,
         });
-        let rows = self.shared.rows.clone();
+        let rows = self.services.rows.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         EventSource { rows, id, chain, redactions: journal.redactions(), recent: recent.collect(), published }

@@ -171,7 +171,7 @@ impl Worker {
         }
         let since = undelivered.first().map_or(at.now, |(_, written)| at.worker_time(*written));
         run.due_since = Some(since);
-        run.retry_at = backoff(since).next_attempt(&outcome, at.now, self.shared.runtime.random());
+        run.retry_at = backoff(since).next_attempt(&outcome, at.now, self.services.runtime.random());
         None
     }
 }

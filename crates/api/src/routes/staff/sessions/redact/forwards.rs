@@ -20,21 +20,21 @@ fn may_quote(field: &str) -> bool {
 }
 
 /// Removes the messages and files that the customer has unsent from the forwards of their conversation.
-pub(crate) async fn remove_unsent_copies(shared: &ApiState, session: SessionId) -> Result<(), Problem> {
-    let Some(router) = shared.node_router.get() else { return Ok(()) };
-    for permit in &Redactable::forwards_of(shared, session).await? {
-        let forward = Redactor { shared, permit };
+pub(crate) async fn remove_unsent_copies(state: &ApiState, session: SessionId) -> Result<(), Problem> {
+    let Some(router) = state.node_router.get() else { return Ok(()) };
+    for permit in &Redactable::forwards_of(state, session).await? {
+        let forward = Redactor { state, permit };
         let journal = router.journals().conversation(session).await.map_err(unavailable)?;
         let (events, mut amendments) =
             (journal.map(|it| it.events).unwrap_or_default(), Amendments::default());
         events.iter().for_each(|event| amendments.collect(event));
         for event in events.into_iter().filter(|event| amendments.apply(event).is_none()).map(Arc::new) {
             if let Some(file) = Shared::of(&event) {
-                remove_copies(shared, session, &file).await?;
+                remove_copies(state, session, &file).await?;
             }
             let selection = Selection { fields: event.what.text_fields(), event, ranges: Vec::new() };
             for quote in forward.find_quotes(&selection, true).await? {
-                forward.run(&forward.select(&quote).await?, &shared.draw_id()).await?;
+                forward.run(&forward.select(&quote).await?, &state.draw_id()).await?;
             }
         }
     }
@@ -50,7 +50,7 @@ impl Redactor<'_> {
         is_forward: bool,
     ) -> Result<Vec<Match>, Problem> {
         let mut matches = Vec::new();
-        if self.permit.is_held(self.shared).await? {
+        if self.permit.is_held(self.state).await? {
             return Ok(matches);
         }
         let finder = selection.quote_finder();

@@ -64,7 +64,7 @@ struct Redaction {
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),
         (status = 409, description = "on_hold"), (status = 410, description = "session_erased")))]
 async fn redact(
-    shared: SharedState,
+    state: SharedState,
     caller: Caller,
     Session(session): Session,
     (params, key): (RawPathParams, Key),
@@ -74,32 +74,32 @@ async fn redact(
     let permit = caller.redactable(session).await?;
     let seq = params.iter().find(|(name, _)| *name == "seq").and_then(|(_, text)| text.parse().ok());
     let seq = Seq(seq.ok_or(Code::NoMessage)?);
-    let id = key.id(&shared, body.id.as_deref())?;
-    let selection = Selection::new(find_event(&shared, permit.who(), session, seq).await?, body)?;
+    let id = key.id(&state, body.id.as_deref())?;
+    let selection = Selection::new(find_event(&state, permit.who(), session, seq).await?, body)?;
     let event = event.detail(selection.describe());
     let work = async {
-        if permit.is_held(&shared).await? {
+        if permit.is_held(&state).await? {
             return Err(Code::OnHold.into());
         }
         let result =
-            Box::pin(Redactor { shared: &shared, permit: &permit }.run_in_thread(&selection, &id)).await;
+            Box::pin(Redactor { state: &state, permit: &permit }.run_in_thread(&selection, &id)).await;
         permit.forget_lists().await;
         result
     };
-    let receipt = shared.audit_change(event, work).await?;
+    let receipt = state.audit_change(event, work).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
 /// Repeats a logged redaction, if the restored store has its event. A hold that was placed later does not stop it.
 pub async fn repeat_redaction(
-    shared: &ApiState,
+    state: &ApiState,
     router: &Arc<dyn StaffRouter>,
     logged: &decisions::Redaction,
 ) -> Result<(), Problem> {
     Redactable::keep_out_logged(router, logged).await?;
     let by = Actor::Integration("restore".into());
     let Some(permit) = Redactable::internal(router, logged.session, by).await? else { return Ok(()) };
-    let event = match find_event(shared, permit.who(), logged.session, logged.seq).await {
+    let event = match find_event(state, permit.who(), logged.session, logged.seq).await {
         Err(problem) if problem.code == Code::NoMessage => return Ok(()),
         found => found?,
     };
@@ -110,18 +110,18 @@ pub async fn repeat_redaction(
     }
     let selection = Selection { event, fields, ranges: logged.ranges.clone() };
     permit.keep_out(&selection.quotable()).await?;
-    Redactor { shared, permit: &permit }.apply(&selection, &shared.draw_id()).await.map(drop)
+    Redactor { state, permit: &permit }.apply(&selection, &state.draw_id()).await.map(drop)
 }
 
 /// An event that the caller may read.
 async fn find_event(
-    shared: &ApiState,
+    state: &ApiState,
     who: &Principal,
     session: SessionId,
     seq: Seq,
 ) -> Result<Arc<Event>, Problem> {
     let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
-    let page = match shared.sessions().page(who.clone(), session, before, 1).await {
+    let page = match state.sessions().page(who.clone(), session, before, 1).await {
         Err(RequestError::Rejected(Rejection::Stale { .. } | Rejection::Rewound)) => {
             return Err(Code::NoMessage.into());
         }
@@ -200,7 +200,7 @@ struct Plan {
 
 /// Performs one request.
 struct Redactor<'a> {
-    shared: &'a ApiState,
+    state: &'a ApiState,
     permit: &'a Redactable,
 }
 
@@ -212,7 +212,7 @@ impl Redactor<'_> {
             .as_ref()
             .err()
             .is_none_or(|problem| matches!(problem.code, Code::TooLarge | Code::Unknown));
-        if let (Some(log), true) = (self.shared.decisions.get(), may_be_stored) {
+        if let (Some(log), true) = (self.state.decisions.get(), may_be_stored) {
             let (thread, fingerprints) = self.permit.kept_out(&selection.quotable());
             let redaction = decisions::Redaction {
                 thread: Some(thread),
@@ -226,7 +226,7 @@ impl Redactor<'_> {
             log.record(&Decision::Redacted { redaction }).await;
         }
         if let Ok(receipt) = &result {
-            self.permit.await_head(self.shared, receipt.seq).await?;
+            self.permit.await_head(self.state, receipt.seq).await?;
         }
         result
     }
@@ -250,7 +250,7 @@ impl Redactor<'_> {
         if is_id_used {
             return Ok(Plan { steps: originals.last().cloned().into_iter().collect(), ..Plan::default() });
         }
-        let profile_values = finder.contact_values(&self.shared.center());
+        let profile_values = finder.contact_values(&self.state.center());
         let inheritable = finder.inheritable().to_vec();
         let (mut steps, is_complete) = finder.finish();
         steps.extend(originals);
@@ -265,7 +265,7 @@ impl Redactor<'_> {
         let last = steps.pop().ok_or(Code::Internal)?;
         let mut is_complete = !has_too_many_copies;
         for step in steps {
-            match self.submit(step, self.shared.draw_id()).await {
+            match self.submit(step, self.state.draw_id()).await {
                 Err(problem) if problem.code == Code::TooLarge => is_complete = false,
                 Err(problem) => return Err(problem),
                 Ok(_) => {}
@@ -292,13 +292,13 @@ impl Redactor<'_> {
         };
         for pause in ARCHIVING_PAUSES {
             match self
-                .shared
+                .state
                 .sessions()
                 .ask(self.permit.who().clone(), self.permit.session(), request.clone())
                 .await
             {
                 Err(RequestError::Rejected(Rejection::Stopped)) => {
-                    self.shared.runtime.sleep(Duration::from_millis(pause)).await;
+                    self.state.runtime.sleep(Duration::from_millis(pause)).await;
                 }
                 result => return Ok(result?),
             }

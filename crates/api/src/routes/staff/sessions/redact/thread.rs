@@ -36,7 +36,7 @@ impl Redactor<'_> {
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
         let own = self.plan(selection, id).await?.inheritable;
-        let related = self.permit.related(self.shared, Relation::COPIES).await?;
+        let related = self.permit.related(self.state, Relation::COPIES).await?;
         let may_quote = |(relation, permit): &&(Relation, Redactable)| match relation {
             Relation::Earlier => false,
             Relation::Later => true,
@@ -58,7 +58,7 @@ impl Redactor<'_> {
         let mut values = Values::from([(self.permit.session(), own)]);
         let mut found = Vec::new();
         for (relation, permit) in sharing {
-            let other = Redactor { shared: self.shared, permit };
+            let other = Redactor { state: self.state, permit };
             match other.find(&mut values, *relation == Relation::Earlier).await {
                 // It belongs to another unit, or was erased meanwhile.
                 Err(problem) if matches!(problem.code, Code::NoSession | Code::SessionErased) => {}
@@ -66,7 +66,7 @@ impl Redactor<'_> {
             }
         }
         for (relation, permit) in quoting {
-            let other = Redactor { shared: self.shared, permit };
+            let other = Redactor { state: self.state, permit };
             match other.find_quotes(selection, *relation == Relation::Forward).await {
                 Err(problem) if problem.code == Code::SessionErased => {}
                 matches => found.push((other, matches?)),
@@ -75,7 +75,7 @@ impl Redactor<'_> {
         let mut overflow = None;
         while let Some((other, matches)) = found.pop() {
             for one in &matches {
-                match other.run(&other.select(one).await?, &self.shared.draw_id()).await {
+                match other.run(&other.select(one).await?, &self.state.draw_id()).await {
                     Err(problem) if problem.code == Code::TooLarge => overflow = Some(problem),
                     Err(problem) => return Err(problem),
                     Ok(_) => {}
@@ -90,7 +90,7 @@ impl Redactor<'_> {
     /// `values`. A source may have received a value at any time, and an heir only at its start.
     async fn find(&self, values: &mut Values, is_source: bool) -> Result<Vec<Match>, Problem> {
         let scan = self.permit.scan().await?;
-        let center = self.shared.center();
+        let center = self.state.center();
         let mut matches = Vec::new();
         let masks =
             center.services.get(scan.state.service()).map(|it| center.masks_of(it)).unwrap_or_default();
@@ -113,7 +113,7 @@ impl Redactor<'_> {
         });
         visits.await.map_err(unavailable)?;
         for one in &matches {
-            let plan = self.plan(&self.select(one).await?, &self.shared.draw_id()).await?;
+            let plan = self.plan(&self.select(one).await?, &self.state.draw_id()).await?;
             values.entry(self.permit.session()).or_default().extend(plan.inheritable);
         }
         Ok(matches)
@@ -121,7 +121,7 @@ impl Redactor<'_> {
 
     /// Reads the field again, because the redaction of another one may have changed it.
     pub(super) async fn select(&self, one: &Match) -> Result<Selection, Problem> {
-        let event = find_event(self.shared, self.permit.who(), self.permit.session(), one.seq).await?;
+        let event = find_event(self.state, self.permit.who(), self.permit.session(), one.seq).await?;
         let mut fields = event.what.text_fields();
         fields.retain(|(name, _)| *name == one.field);
         Ok(Selection { event, fields, ranges: one.ranges.clone() })

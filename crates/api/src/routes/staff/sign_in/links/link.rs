@@ -70,19 +70,19 @@ impl Link<'_> {
         run(&[self.agent.0.as_str(), self.account.effective_password(), address, state.as_str()])
     }
 
-    fn key(&self, shared: &ApiState) -> String {
-        self.with_parts(|parts| shared.signer.sign_detached(Credential::Account, parts, self.expires))
+    fn key(&self, state: &ApiState) -> String {
+        self.with_parts(|parts| state.signer.sign_detached(Credential::Account, parts, self.expires))
     }
 
     /// A link survives the overlap of a key rotation, but not a restore.
-    pub(super) fn has_key(&self, shared: &ApiState, key: &str) -> bool {
-        self.with_parts(|parts| shared.signer.verify_detached(key, Credential::Account, parts, self.expires))
+    pub(super) fn has_key(&self, state: &ApiState, key: &str) -> bool {
+        self.with_parts(|parts| state.signer.verify_detached(key, Credential::Account, parts, self.expires))
     }
 
     /// The key is in the fragment, which browsers send neither to proxies nor as a referrer.
-    pub(super) fn url(&self, shared: &ApiState, base: &str) -> String {
+    pub(super) fn url(&self, state: &ApiState, base: &str) -> String {
         let name: String = form_urlencoded::byte_serialize(self.agent.0.as_bytes()).collect();
-        format!("{base}/#account={name}&expires={}&key={}", self.expires.0, self.key(shared))
+        format!("{base}/#account={name}&expires={}&key={}", self.expires.0, self.key(state))
     }
 
     /// `None` without a mail server or an address.

@@ -90,7 +90,7 @@ struct AccountLink {
     responses((status = 200, body = AccountLink), (status = 404, description = "not_found"),
         (status = 409, description = "no_password")))]
 async fn create_account_link(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     caller: Caller,
     Path(name): Path<String>,
@@ -98,23 +98,23 @@ async fn create_account_link(
 ) -> Result<Json<AccountLink>, Problem> {
     // Another node may have just added the agent.
     roster.refresh_center().await;
-    let center = shared.center();
+    let center = state.center();
     let (agent, account) = find_agent(&center, &name)?;
     if !center.takes_password(account) {
         return Err(Code::NoPassword.into());
     }
     let base = center.staff_url().map_or_else(|| given_url(body.staff_url.as_deref()), Ok)?;
     let event = caller.event(ACTION).object(format!("agent:{}", agent.0));
-    let row = shared.audit_change(event, end_links(&roster, agent)).await?;
+    let row = state.audit_change(event, end_links(&roster, agent)).await?;
     let purpose = if account.must_change_password() { Purpose::Invitation } else { Purpose::Reset };
-    let expires = shared.runtime.now().plus(purpose.lifetime());
+    let expires = state.runtime.now().plus(purpose.lifetime());
     let link = Link { agent, account, generation: row.link_generation, expires };
-    let url = link.url(&shared, base);
+    let url = link.url(&state, base);
     let language = StaffLanguage::of(&row).or(body.language);
     let email = link.email(center.mail.as_ref(), &url, purpose, language.unwrap_or_default());
     let mut emailed_to = None;
     let mut email_error = None;
-    if let Some((email, outbound)) = email.zip(shared.outbound.get()) {
+    if let Some((email, outbound)) = email.zip(state.outbound.get()) {
         let to = email.to.clone();
         match outbound.email_staff(email, ADMIN_WAIT).await {
             Ok(()) => emailed_to = Some(to),
@@ -166,7 +166,7 @@ struct ForgottenPassword {
 #[utoipa::path(post, path = "/v1/sign-in/forgot-password", tag = "agents", security(()),
     request_body = ForgottenPassword, responses((status = 204), (status = 429, description = "too_many_attempts")))]
 async fn request_password_reset(
-    State(shared): SharedState,
+    State(state): SharedState,
     roster: Roster,
     origin: Origin,
     Body(body): Body<ForgottenPassword>,
@@ -175,27 +175,27 @@ async fn request_password_reset(
         return Err(Problem::too_large("agent", CREDENTIAL_BYTES as u64));
     }
     let name = format!("reset {}", fold(&body.agent));
-    let now = shared.runtime.monotonic();
-    shared.attempts.begin(Who { agent: &name, device: None, address: origin.address }, now)?.wrong(now);
+    let now = state.runtime.monotonic();
+    state.attempts.begin(Who { agent: &name, device: None, address: origin.address }, now)?.wrong(now);
     // In the background, so that the response time reveals nothing.
-    let runtime = Arc::clone(&shared.runtime);
+    let runtime = Arc::clone(&state.runtime);
     runtime.spawn(Box::pin(async move {
-        email_reset(&shared, &roster, &origin, &body).await;
+        email_reset(&state, &roster, &origin, &body).await;
     }));
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// `None` if no email was sent.
 async fn email_reset(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     origin: &Origin,
     body: &ForgottenPassword,
 ) -> Option<()> {
-    let cached = shared.center();
+    let cached = state.center();
     let (agent, _) =
         cached.account(&body.agent).filter(|(agent, account)| can_request_reset(&cached, agent, account))?;
-    let now = shared.runtime.now();
+    let now = state.runtime.now();
     let admit = |row: &mut AccountSecurity| -> Option<AccountSecurity> {
         row.emails_until = count(row.emails_until, RESET_EMAILS, now).ok()?;
         Some(row.clone())
@@ -206,15 +206,15 @@ async fn email_reset(
     let row = admitted.ok()??;
     // The link depends on the current password, which another node may have just changed.
     roster.refresh_center().await;
-    let center = shared.center();
+    let center = state.center();
     let account = center.agents.get(agent).filter(|account| can_request_reset(&center, agent, account))?;
     let expires = now.plus(Purpose::Reset.lifetime());
     let link = Link { agent, account, generation: row.link_generation, expires };
-    let url = link.url(shared, center.staff_url()?);
+    let url = link.url(state, center.staff_url()?);
     let language = StaffLanguage::of(&row).or(body.language);
     let email = link.email(center.mail.as_ref(), &url, Purpose::Reset, language.unwrap_or_default())?;
-    shared.audit_access(&origin.anonymous(ACTION).object(format!("agent:{}", agent.0)), true);
-    shared.outbound.get()?.email_staff(email, BACKGROUND_WAIT).await.ok()
+    state.audit_access(&origin.anonymous(ACTION).object(format!("agent:{}", agent.0)), true);
+    state.outbound.get()?.email_staff(email, BACKGROUND_WAIT).await.ok()
 }
 
 /// The parameters in the fragment of a link.
@@ -239,12 +239,12 @@ struct AccountLinkOwner {
     responses((status = 200, body = AccountLinkOwner), (status = 403, description = "link_invalid"),
         (status = 429, description = "too_many_attempts")))]
 async fn check_account_link(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     origin: Origin,
     Body(body): Body<AccountLinkKey>,
 ) -> Result<Json<AccountLinkOwner>, Problem> {
-    let account = verify(&shared, &roster, &origin, &body).await?;
+    let account = verify(&state, &roster, &origin, &body).await?;
     Ok(Json(AccountLinkOwner { invitation: account.must_change_password(), nick: account.nick }))
 }
 
@@ -265,15 +265,15 @@ struct PasswordByLink {
     responses((status = 204), (status = 403, description = "link_invalid"),
         (status = 429, description = "too_many_attempts")))]
 async fn use_account_link(
-    shared: SharedState,
+    state: SharedState,
     roster: Roster,
     origin: Origin,
     Body(PasswordByLink { link, new }): Body<PasswordByLink>,
 ) -> Result<StatusCode, Problem> {
     validate_new(&new)?;
-    let old = verify(&shared, &roster, &origin, &link).await?.effective_password().to_owned();
+    let old = verify(&state, &roster, &origin, &link).await?.effective_password().to_owned();
     let agent = AgentId(link.account);
-    let new = shared.passwords.hash(new).await?;
+    let new = state.passwords.hash(new).await?;
     let change = async {
         // Of concurrent uses, only one replaces the hash.
         if !roster.change_password(agent.clone(), old, new).await? {
@@ -283,38 +283,38 @@ async fn use_account_link(
         end_links(&roster, &agent).await
     };
     let actor = format!("agent:{}", agent.0);
-    shared
+    state
         .audit_change(origin.event(actor.clone(), "password_change").object(actor).detail("link"), change)
         .await?;
-    sign_out_after_change(&shared, &roster, &agent, None).await;
+    sign_out_after_change(&state, &roster, &agent, None).await;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// The account of a valid link. An unknown name takes the same steps as a wrong key.
 async fn verify(
-    shared: &ApiState,
+    state: &ApiState,
     roster: &Roster,
     origin: &Origin,
     given: &AccountLinkKey,
 ) -> Result<Agent, Problem> {
     let agent = AgentId(given.account.clone());
     let expires = Time(given.expires);
-    if !is_sign_in_name(&agent.0) || expires <= shared.runtime.now() {
+    if !is_sign_in_name(&agent.0) || expires <= state.runtime.now() {
         return Err(Code::LinkInvalid.into());
     }
     let name = format!("link {}", agent.0);
     let who = Who { agent: &name, device: None, address: origin.address };
-    let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
+    let attempt = state.attempts.begin(who, state.runtime.monotonic())?;
     roster.refresh_center().await;
     let generation = roster.security(&agent).await?.link_generation;
-    let center = shared.center();
+    let center = state.center();
     let account = center.agents.get(&agent).cloned().unwrap_or_default();
     let link = Link { agent: &agent, account: &account, generation, expires };
-    if link.has_key(shared, &given.key) && center.takes_password(&account) {
+    if link.has_key(state, &given.key) && center.takes_password(&account) {
         attempt.untried();
         return Ok(account);
     }
-    attempt.wrong(shared.runtime.monotonic());
-    shared.audit_repeated(&origin.anonymous(ACTION));
+    attempt.wrong(state.runtime.monotonic());
+    state.audit_repeated(&origin.anonymous(ACTION));
     Err(Code::LinkInvalid.into())
 }
