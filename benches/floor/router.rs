@@ -46,18 +46,19 @@ impl Floor {
     }
 
     /// Builds the session's next event, and returns it with the session's followers.
-    fn next(&self, session: SessionId, ask: ActRequest) -> (Event, Vec<Mailbox>) {
+    fn next(&self, session: SessionId, request: ActRequest) -> (Event, Vec<Mailbox>) {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
         known.last += 1;
-        let text = match ask.act {
+        let text = match request.act {
             Act::Send { text, .. } => text,
             _ => String::new(),
         };
         let seq = Seq(known.last);
         let at = self.runtime.now();
         let what = EventKind::message(text);
-        let event = Event { seq, at, by: ask.by, audience: Audience::All, id: Some(ask.id), masked: 0, what };
+        let event =
+            Event { seq, at, by: request.by, audience: Audience::All, id: Some(request.id), masked: 0, what };
         (event, known.followers.clone())
     }
 }
@@ -88,9 +89,9 @@ impl SessionRouter for Floor {
 
     fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         match request {
-            Request::Change { session, ask, .. } => {
+            Request::Change { session, request: act_request, .. } => {
                 let insert = Arc::clone(&self.insert);
-                let next = self.next(session, ask);
+                let next = self.next(session, act_request);
                 Box::pin(async move { store(&insert, session, next).await.map(Response::Receipt) })
             }
             Request::Page { session, .. } => {
@@ -103,9 +104,15 @@ impl SessionRouter for Floor {
         }
     }
 
-    fn submit(&self, _who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
+    fn submit(
+        &self,
+        _who: Principal,
+        session: SessionId,
+        request: ActRequest,
+        (mailbox, tag): (Mailbox, u64),
+    ) {
         let insert = Arc::clone(&self.insert);
-        let next = self.next(session, ask);
+        let next = self.next(session, request);
         self.runtime.spawn(Box::pin(async move {
             let result = store(&insert, session, next).await;
             mailbox.put(Delivery::Answer { tag, result });

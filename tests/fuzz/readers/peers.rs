@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast::shard::api::overview::SessionFilter;
 use holdfast::shard::api::request::Request;
 use holdfast::shard::router::{StreamFrame, StreamOpen};
-use holdfast::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up};
+use holdfast::shard::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
 
 use super::{Reader, same};
 
@@ -20,8 +20,8 @@ pub const READERS: [(&str, Reader); 4] = [
     }),
     ("peer-streams", |bytes| {
         same(bytes, Open::decode, |open| open.encode().to_vec());
-        same(bytes, Up::decode, |up| up.encode().to_vec());
-        same(bytes, Down::decode, |down| down.encode().to_vec());
+        same(bytes, ToOwner::decode, |up| up.encode().to_vec());
+        same(bytes, FromOwner::decode, |down| down.encode().to_vec());
         let framed = Bytes::copy_from_slice(bytes);
         assert!(StreamOpen::decode(framed.clone()).is_none_or(|opening| opening.encode() == framed));
         assert!(StreamFrame::decode(framed.clone()).is_none_or(|frame| frame.encode() == framed));

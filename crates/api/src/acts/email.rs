@@ -308,21 +308,21 @@ impl EmailRequest {
         let (state, text) = (self.state.clone(), self.text());
         let (after, is_unguarded) = (self.fields.after.map(Seq), self.fields.unless_answered != Some(true));
         let (rich, reply_to) = (rich(self.fields.content.take(), None)?, self.fields.reply_to.map(Seq));
-        let who = caller.acting(Permission::Write)?;
+        let principal = caller.acting(Permission::Write)?;
         let id = key.id(&state, None)?;
-        let summary = state.sessions().summary(who.clone(), session).await?;
+        let summary = state.sessions().summary(principal.clone(), session).await?;
         let Outgoing { mut email, files } =
             self.prepare(&caller, Route::Reply, summary.head.channel.as_deref()).await?;
-        let storing = files.store(&who, session, &summary.head.service);
+        let storing = files.store(&principal, session, &summary.head.service);
         let attached = if files.is_uploading() {
-            announced(&state, (&who, session, &id), storing).await
+            announced(&state, (&principal, session, &id), storing).await
         } else {
             storing.await
         }?;
         email.files.clone_from(&attached.notices);
         let act = Act::Reply { text, rich, reply_to, cc: None, is_unguarded, email: Some(email) };
-        let request = ActRequest { by: who.by.clone(), id: id.clone(), after, act };
-        let result = state.sessions().perform(who, session, request).await;
+        let request = ActRequest { by: principal.by.clone(), id: id.clone(), after, act };
+        let result = state.sessions().perform(principal, session, request).await;
         attached.settle(&result).await;
         Ok(Json(Written::new(&id, None, &result?)).into_response())
     }

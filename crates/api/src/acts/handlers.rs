@@ -29,7 +29,7 @@ type Result<T = Response> = std::result::Result<T, Problem>;
 
 /// A caller who may write to the session in the path: staff or an integration if `STAFF`, else its customer.
 pub struct Author<const STAFF: bool> {
-    who: Principal,
+    principal: Principal,
     staff: Option<Caller>,
     session: SessionId,
 }
@@ -40,12 +40,12 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self> {
         if !STAFF {
             let customer = Customer::from_request_parts(parts, state).await?;
-            return Ok(Self { who: customer.who(), staff: None, session: customer.session });
+            return Ok(Self { principal: customer.principal(), staff: None, session: customer.session });
         }
         let caller = Caller::from_request_parts(parts, state).await?;
         let Session(session) = Session::from_request_parts(parts, state).await?;
-        let who = caller.acting(Permission::Write)?;
-        Ok(Self { who, staff: Some(caller), session })
+        let principal = caller.acting(Permission::Write)?;
+        Ok(Self { principal, staff: Some(caller), session })
     }
 }
 
@@ -63,9 +63,9 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
     let Write { id, after, act } = body.into_write();
     let id = key.id(&state, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
-    let act = if STAFF { resolve_target(&state.center(), &author.who, act?)? } else { act? };
+    let act = if STAFF { resolve_target(&state.center(), &author.principal, act?)? } else { act? };
     let late = author.staff.zip(Correction::late(&act)).map(|(caller, late)| (caller, late, id.clone()));
-    match (ops::write(&state, author.who, author.session, (id, after), act).await, late) {
+    match (ops::write(&state, author.principal, author.session, (id, after), act).await, late) {
         (Err(problem), Some((caller, late, id))) if problem.code == Code::SessionStopped => {
             let receipt = Box::pin(caller.amend(author.session, id.clone(), late)).await?;
             Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -98,7 +98,7 @@ pub async fn customer_typing(
     author: Author<false>,
     body: Body<bodies::Typing>,
 ) -> Result {
-    typing(&state, author.who, author.session, body.0).await
+    typing(&state, author.principal, author.session, body.0).await
 }
 
 /// Send a typing indicator
@@ -109,13 +109,13 @@ pub async fn staff_typing(
     author: Author<true>,
     body: Body<bodies::Typing>,
 ) -> Result {
-    typing(&state, author.who, author.session, body.0).await
+    typing(&state, author.principal, author.session, body.0).await
 }
 
-async fn typing(state: &ApiState, who: Principal, session: SessionId, body: bodies::Typing) -> Result {
+async fn typing(state: &ApiState, principal: Principal, session: SessionId, body: bodies::Typing) -> Result {
     let act = Act::Typing { on: body.on.unwrap_or(true), preview: body.preview };
-    let request = ActRequest { by: who.by.clone(), id: MessageId("typing".into()), after: None, act };
-    match state.sessions().ask(who, session, request).await {
+    let request = ActRequest { by: principal.by.clone(), id: MessageId("typing".into()), after: None, act };
+    match state.sessions().ask(principal, session, request).await {
         // An indicator over the rate limit is dropped silently.
         Ok(_) | Err(RequestError::Rejected(Rejection::TooFast { .. })) => {
             Ok(StatusCode::NO_CONTENT.into_response())
@@ -135,7 +135,8 @@ pub async fn remove(
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let id = key.id(&state, body.id.as_deref())?;
-    let written = ops::write(&state, author.who, author.session, (id, None), Act::Remove { party }).await?;
+    let written =
+        ops::write(&state, author.principal, author.session, (id, None), Act::Remove { party }).await?;
     if let Some(log) = state.decisions.get() {
         log.record(&Decision::PartyRemoved { session: author.session, party }).await;
     }
@@ -155,7 +156,7 @@ pub async fn end_consult(
     let text = params.iter().find(|(name, _)| *name == "consult").map(|(_, text)| text);
     let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
     let id = key.id(&state, None)?;
-    ops::write(&state, author.who, author.session, (id, None), Act::EndConsult { consult }).await
+    ops::write(&state, author.principal, author.session, (id, None), Act::EndConsult { consult }).await
 }
 
 /// Send a failed message to the channel again
@@ -174,7 +175,7 @@ pub async fn resend(
 ) -> Result {
     let act = Act::Resend { seq: message_seq(&params)? };
     let id = key.id(&state, body.id.as_deref())?;
-    ops::write(&state, author.who, author.session, (id, None), act).await
+    ops::write(&state, author.principal, author.session, (id, None), act).await
 }
 
 /// Retract one of your own messages
@@ -194,7 +195,7 @@ pub async fn retract(
 ) -> Result {
     let act = Act::Retract { seq: message_seq(&params)? };
     let id = key.id(&state, body.id.as_deref())?;
-    ops::write(&state, author.who, author.session, (id, None), act).await
+    ops::write(&state, author.principal, author.session, (id, None), act).await
 }
 
 /// The message in the path of a messaging act.
@@ -257,12 +258,12 @@ pub async fn turn(
     key: Key,
     Body(body): Body<bodies::BotTurn>,
 ) -> Result {
-    let who = caller.acting(Permission::Write)?;
+    let principal = caller.acting(Permission::Write)?;
     let invalid = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
     let (session, party, seq) = parse_turn(&turn).ok_or_else(invalid)?;
     let id = key.id(&state, None)?;
     let (acts, done) = body.acts()?;
-    ops::write(&state, who, session, (id, None), Act::Turn { party, seq, acts, done }).await
+    ops::write(&state, principal, session, (id, None), Act::Turn { party, seq, acts, done }).await
 }
 
 /// Parses `SESSION.PARTY.SEQ[.RESTORE]`.

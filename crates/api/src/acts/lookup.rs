@@ -9,7 +9,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
 
 /// Replaces the target of a transfer, consult or mention by its configured name.
-pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<Act, Problem> {
+pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> Result<Act, Problem> {
     match &mut act {
         Act::Mention { agents, .. } => {
             agents.sort();
@@ -18,7 +18,7 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
                 let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
                 let unknown = || Problem {
                     field: Some("mentions".into()),
-                    ..unknown_agent(center, &who.units, &agent.0)
+                    ..unknown_agent(center, &principal.units, &agent.0)
                 };
                 *agent = found.ok_or_else(unknown)?;
             }
@@ -26,7 +26,7 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
         Act::Transfer { target: Target::Agent(agent) }
         | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
             let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
-            *agent = found.ok_or_else(|| unknown_agent(center, &who.units, &agent.0))?;
+            *agent = found.ok_or_else(|| unknown_agent(center, &principal.units, &agent.0))?;
         }
         // An agent who is no longer configured may still have the conversation.
         Act::Pull(Pull { from: Some(from), .. }) => {
@@ -36,7 +36,7 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
         | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {
             let found = meant(&center.queues, name).map(|(queue, _)| queue.clone());
             *name = found.ok_or_else(|| {
-                let own = center.queues.iter().filter(|(_, queue)| who.units.contains(&queue.unit));
+                let own = center.queues.iter().filter(|(_, queue)| principal.units.contains(&queue.unit));
                 unknown("queue", name, own.map(|(queue, _)| queue.as_str()))
             })?;
         }

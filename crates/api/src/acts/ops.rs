@@ -16,15 +16,15 @@ use crate::policy::ApiState;
 /// Submits an act, and responds with its receipt once it is published.
 pub async fn write(
     state: &Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     id: (MessageId, Option<u64>),
     act: Act,
 ) -> Result<Response, Problem> {
     let (id, after) = id;
-    let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
+    let request = ActRequest { by: principal.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&state.runtime).with_id(&id);
-    let result = state.sessions().perform(who, session, request).await.map_err(Problem::from);
+    let result = state.sessions().perform(principal, session, request).await.map_err(Problem::from);
     sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())

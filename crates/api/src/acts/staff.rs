@@ -10,18 +10,18 @@ use holdfast_shard_api::api::Principal;
 use crate::policy::{ApiState, Permission, Rights};
 
 /// Every write to a session requires the role agent or supervisor.
-pub fn require_writer(who: &Principal) -> Result<(), Problem> {
-    Rights::at_least(who).require(Permission::Write)
+pub fn require_writer(principal: &Principal) -> Result<(), Problem> {
+    Rights::at_least(principal).require(Permission::Write)
 }
 
 /// The act with which a staff member joins a session. Only a supervisor may join silently.
 pub fn join_act(
-    who: &Principal,
+    principal: &Principal,
     state: &ApiState,
     r#as: &str,
     audience: Option<&str>,
 ) -> Result<Act, Problem> {
-    let Actor::Staff(agent) = &who.by else {
+    let Actor::Staff(agent) = &principal.by else {
         return Err(Problem { detail: "only signed-in staff can join".into(), ..Code::NotAllowed.into() });
     };
     let (role, needs) = match r#as {
@@ -33,7 +33,7 @@ pub fn join_act(
     let silent = audience == Audience::Supervisors;
     let center = state.center();
     let known = center.agents.get(agent);
-    Rights::new(&center, who).require(needs)?;
+    Rights::new(&center, principal).require(needs)?;
     if silent && role != Role::Supervisor {
         return Err(Code::NotAllowed.into());
     }

@@ -16,7 +16,7 @@ use crate::http::address::network;
 
 /// What is known about a sign-in before its password is verified.
 #[derive(Clone, Copy, Debug)]
-pub struct Who<'a> {
+pub struct SignInAttempt<'a> {
     /// The account name, as typed.
     pub agent: &'a str,
     /// The device name, if the client sent one.
@@ -72,8 +72,8 @@ impl Scope {
 
 impl Attempts {
     /// Admits an attempt, or returns an error that states how long the client must wait.
-    pub fn begin(&self, who: Who<'_>, now: u64) -> Result<Attempt<'_>, Problem> {
-        let (counted, later) = self.of(who);
+    pub fn begin(&self, sign_in: SignInAttempt<'_>, now: u64) -> Result<Attempt<'_>, Problem> {
+        let (counted, later) = self.of(sign_in);
         let mut restored_at = self.restored_at.lock();
         let wait = later.iter().chain([&counted]).map(|of| wait(&restored_at, of, now)).max().unwrap_or(0);
         if wait > 0 {
@@ -89,16 +89,16 @@ impl Attempts {
         self.restored_at.lock().len() + self.devices.lock().len()
     }
 
-    fn of(&self, who: Who<'_>) -> (Scope, Vec<Scope>) {
+    fn of(&self, sign_in: SignInAttempt<'_>) -> (Scope, Vec<Scope>) {
         // Names are truncated, so that long ones cannot exhaust memory.
-        let agent = truncate(who.agent);
-        if let Some(device) = who.device.map(truncate) {
+        let agent = truncate(sign_in.agent);
+        if let Some(device) = sign_in.device.map(truncate) {
             let key = (agent.clone(), device);
             if self.devices.lock().contains_key(&key) {
                 return (Scope::Device(key.0, key.1), Vec::new());
             }
         }
-        let address = who.address.map(network);
+        let address = sign_in.address.map(network);
         // A loopback client is a local proxy or tool, which may serve many users.
         let of_address = address.filter(|address| !address.is_loopback()).map(Scope::Address);
         let later = std::iter::once(Scope::Agent(agent.clone())).chain(of_address).collect();
@@ -108,10 +108,10 @@ impl Attempts {
 
 impl Attempt<'_> {
     /// Records a correct password: removes the failure that was counted in advance, and remembers the device.
-    pub fn good(self, who: Who<'_>, now: u64) {
-        if let Some(device) = who.device {
+    pub fn good(self, sign_in: SignInAttempt<'_>, now: u64) {
+        if let Some(device) = sign_in.device {
             let mut devices = self.attempts.devices.lock();
-            devices.insert((truncate(who.agent), truncate(device)), now);
+            devices.insert((truncate(sign_in.agent), truncate(device)), now);
             evict(&mut devices, 0);
         }
         self.untried();

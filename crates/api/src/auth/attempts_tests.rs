@@ -3,17 +3,17 @@
 use holdfast_base::limits::{ATTEMPT_KEYS, FAILURES_OF_AGENT};
 use holdfast_outbound::json::errors::Code;
 
-use super::attempts::{Attempts, Who};
+use super::attempts::{Attempts, SignInAttempt};
 
 const SECOND: u64 = 1_000_000_000;
 
-fn who<'a>(agent: &'a str, address: &str, device: Option<&'a str>) -> Who<'a> {
-    Who { agent, device, address: Some(address.parse().unwrap()) }
+fn sign_in<'a>(agent: &'a str, address: &str, device: Option<&'a str>) -> SignInAttempt<'a> {
+    SignInAttempt { agent, device, address: Some(address.parse().unwrap()) }
 }
 
 /// Makes `count` concurrent wrong guesses, and returns how many were admitted.
-fn guess(attempts: &Attempts, who: Who<'_>, count: usize, now: u64) -> usize {
-    let begun: Vec<_> = (0..count).filter_map(|_| attempts.begin(who, now).ok()).collect();
+fn guess(attempts: &Attempts, sign_in: SignInAttempt<'_>, count: usize, now: u64) -> usize {
+    let begun: Vec<_> = (0..count).filter_map(|_| attempts.begin(sign_in, now).ok()).collect();
     begun.into_iter().map(|attempt| attempt.wrong(now)).count()
 }
 
@@ -21,21 +21,21 @@ fn guess(attempts: &Attempts, who: Who<'_>, count: usize, now: u64) -> usize {
 fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked() {
     let attempts = Attempts::default();
     let now = 5 * SECOND;
-    let desk = who("ann", "192.0.2.1", Some("desk"));
+    let desk = sign_in("ann", "192.0.2.1", Some("desk"));
     attempts.begin(desk, now).unwrap().good(desk, now);
-    assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), 1_000, now), 10);
-    let refused = attempts.begin(who("ann", "192.0.2.1", None), now).unwrap_err();
+    assert_eq!(guess(&attempts, sign_in("ann", "192.0.2.1", None), 1_000, now), 10);
+    let refused = attempts.begin(sign_in("ann", "192.0.2.1", None), now).unwrap_err();
     assert_eq!((refused.code, refused.retry_ms), (Code::TooManyAttempts, Some(3_000)));
     for free in [
-        who("ben", "192.0.2.1", None),
-        who("ann", "192.0.2.2", None),
-        who("ann", "2001:db8::1", Some("new")),
+        sign_in("ben", "192.0.2.1", None),
+        sign_in("ann", "192.0.2.2", None),
+        sign_in("ann", "2001:db8::1", Some("new")),
         desk,
     ] {
         attempts.begin(free, now).unwrap_or_else(|_| panic!("{free:?} must be admitted")).good(free, now);
     }
     // The allowance grows by one attempt every three seconds.
-    assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), 100, now + 7 * SECOND), 2);
+    assert_eq!(guess(&attempts, sign_in("ann", "192.0.2.1", None), 100, now + 7 * SECOND), 2);
     assert_eq!(guess(&attempts, desk, 100, now), 10, "a known device's guesses must be limited too");
 }
 
@@ -43,13 +43,13 @@ fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked()
 fn successful_sign_ins_are_not_limited() {
     let attempts = Attempts::default();
     for _ in 0..1_000 {
-        let ann = who("ann", "192.0.2.1", None);
+        let ann = sign_in("ann", "192.0.2.1", None);
         attempts.begin(ann, SECOND).unwrap().good(ann, SECOND);
         attempts.begin(ann, SECOND).unwrap().untried();
     }
     // Many agents sign in at once, and no password has been verified yet.
     let names: Vec<String> = (0..5_000).map(|n| format!("agent{n}")).collect();
-    let begun = names.iter().map(|name| attempts.begin(who(name, "192.0.2.1", None), SECOND));
+    let begun = names.iter().map(|name| attempts.begin(sign_in(name, "192.0.2.1", None), SECOND));
     assert!(begun.collect::<Vec<_>>().iter().all(Result::is_ok));
 }
 
@@ -57,11 +57,12 @@ fn successful_sign_ins_are_not_limited() {
 fn distributed_guessing_and_password_spraying_are_limited() {
     let attempts = Attempts::default();
     let spread = |n: usize| format!("198.51.{}.{}", n / 250, n % 250);
-    let admitted: usize = (0..100).map(|n| guess(&attempts, who("ann", &spread(n), None), 10, SECOND)).sum();
+    let admitted: usize =
+        (0..100).map(|n| guess(&attempts, sign_in("ann", &spread(n), None), 10, SECOND)).sum();
     assert_eq!(admitted as u64, FAILURES_OF_AGENT.at_once);
     let names: Vec<String> = (0..1_000).map(|n| format!("agent{n}")).collect();
     let spray = |address| {
-        let each = names.iter().map(|name| guess(&attempts, who(name, address, None), 1, SECOND));
+        let each = names.iter().map(|name| guess(&attempts, sign_in(name, address, None), 1, SECOND));
         each.sum::<usize>()
     };
     assert_eq!(spray("192.0.2.1"), 300);
@@ -74,10 +75,10 @@ fn the_number_of_tracked_keys_is_bounded() {
     for n in 0..3 * ATTEMPT_KEYS {
         let name = format!("{n}{}", "x".repeat(1_000));
         attempts
-            .begin(who(&name, "127.0.0.1", Some(&name)), SECOND)
+            .begin(sign_in(&name, "127.0.0.1", Some(&name)), SECOND)
             .unwrap()
-            .good(who(&name, "::1", Some(&name)), SECOND);
-        attempts.begin(who(&name, "127.0.0.1", Some("other")), SECOND).unwrap().wrong(SECOND);
+            .good(sign_in(&name, "::1", Some(&name)), SECOND);
+        attempts.begin(sign_in(&name, "127.0.0.1", Some("other")), SECOND).unwrap().wrong(SECOND);
     }
     assert!(attempts.remembered() <= 2 * ATTEMPT_KEYS, "{}", attempts.remembered());
 }

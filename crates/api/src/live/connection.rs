@@ -46,7 +46,7 @@ const RENEWED_BEFORE: u64 = 900_000;
 #[derive(Debug)]
 pub struct Peer {
     /// The caller's identity for the router.
-    pub who: Principal,
+    pub principal: Principal,
     /// The only session that a customer may access; `None` for staff.
     pub only: Option<SessionId>,
     /// The agent's state, if the client is a signed-in agent.
@@ -62,7 +62,7 @@ pub struct Peer {
 impl Peer {
     /// The caller's end of the staff socket.
     pub(crate) fn of_staff(caller: &Caller, watches: usize) -> Result<Self, Problem> {
-        let (who, roster, board) = caller.socket_permit()?;
+        let (principal, roster, board) = caller.socket_permit()?;
         let agent = caller.agent().ok().map(|(agent, device)| {
             let side = AgentSide::new(agent.clone(), device.to_owned());
             Box::new(AtWork {
@@ -75,7 +75,7 @@ impl Peer {
             })
         });
         let grant = Some(Box::new(caller.grant.clone().without_expiry()));
-        Ok(Self { who, only: None, agent, grant, recipient: None, expires: caller.expires })
+        Ok(Self { principal, only: None, agent, grant, recipient: None, expires: caller.expires })
     }
 }
 
@@ -432,7 +432,7 @@ impl Connection {
             if self.is_staff() {
                 // The audit outcome is `Requested` instead of `Done`, because the session's owner has not
                 // checked access yet.
-                let event = Event::new(actor_name(&self.peer.who.by), EVENTS_READ).object(session);
+                let event = Event::new(actor_name(&self.peer.principal.by), EVENTS_READ).object(session);
                 self.state.audit_hourly(&event, Outcome::Requested);
             }
             if from > Seq(0) && self.watches.are_many() {
@@ -445,7 +445,7 @@ impl Connection {
     /// Subscribes to a session, or subscribes again.
     pub(super) fn attach(&self, session: SessionId, from: Seq, tries: u8) {
         let reply = (self.mailbox.clone(), tries);
-        jobs::attach(&self.jobs, &self.state, self.peer.who.clone(), (session, from), reply);
+        jobs::attach(&self.jobs, &self.state, self.peer.principal.clone(), (session, from), reply);
     }
 
     /// The session id to put in a frame; `None` on a customer's socket, which has only one session.

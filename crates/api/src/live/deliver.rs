@@ -57,7 +57,7 @@ impl Connection {
             }
             Delivery::Alert(woken) => {
                 if let Some(mut alert) = self.peer.agent.as_mut().and_then(|at| at.side.alert(&woken)) {
-                    alert.nick.take_if(|_| Rights::new(&self.state.center(), &self.peer.who).is_bot());
+                    alert.nick.take_if(|_| Rights::new(&self.state.center(), &self.peer.principal).is_bot());
                     self.out.push_staff(&StaffServerFrame::Alert { alert });
                 }
             }
@@ -80,7 +80,7 @@ impl Connection {
             return jobs::meet_demand(
                 &self.jobs,
                 &self.state,
-                self.peer.who.clone(),
+                self.peer.principal.clone(),
                 asked,
                 (**demand).clone(),
             );
@@ -215,13 +215,13 @@ impl Connection {
                 watch.tries = 0;
             }
             Err(RequestError::Behind) => {
-                jobs::page(&self.jobs, &self.state, self.peer.who.clone(), session, last);
+                jobs::page(&self.jobs, &self.state, self.peer.principal.clone(), session, last);
             }
             Err(
                 RequestError::Rejected(Rejection::Stopped | Rejection::Closed) | RequestError::Quarantined,
             ) => {
                 watch.ending = true;
-                jobs::page(&self.jobs, &self.state, self.peer.who.clone(), session, last);
+                jobs::page(&self.jobs, &self.state, self.peer.principal.clone(), session, last);
             }
             // The client has more events than the node that responded. That node may be a former owner that
             // has not yet noticed its eviction, so retry.
@@ -251,7 +251,7 @@ impl Connection {
         let last = watch.last;
         let ending = watch.ending;
         if page.more {
-            jobs::page(&self.jobs, &self.state, self.peer.who.clone(), session, last);
+            jobs::page(&self.jobs, &self.state, self.peer.principal.clone(), session, last);
         } else if ending {
             return self.end_watch(session);
         } else {
@@ -308,7 +308,7 @@ impl Connection {
                     jobs::offer(
                         &self.jobs,
                         &self.state,
-                        self.peer.who.clone(),
+                        self.peer.principal.clone(),
                         (session, purpose),
                         reservation,
                     );

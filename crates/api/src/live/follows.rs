@@ -100,14 +100,14 @@ impl Connection {
         let number = at.follows.number;
         match what {
             What::Board => {
-                let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
+                let event = Event::new(actor_name(&self.peer.principal.by), "record_list").object("board");
                 self.state.audit_hourly(&event, Outcome::Done);
                 at.follows.board = Some(Board { number, parts: frame.parts.clone(), shown: None });
                 jobs::board(&self.jobs, number, at.board.overview(), true);
             }
             What::Agent(agent) => {
                 let center = at.roster.center();
-                let rights = Rights::new(&center, &self.peer.who);
+                let rights = Rights::new(&center, &self.peer.principal);
                 rights.require(Permission::Monitor)?;
                 let mut units = center.agents.get(&agent).into_iter().flat_map(|known| &known.units);
                 units.find(|unit| rights.covers(Permission::Monitor, unit, false)).ok_or(Code::NoTarget)?;
@@ -146,7 +146,7 @@ impl Connection {
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
         let now = seen.borrow().clone();
         if let Some((hash, text)) =
-            board_frame(&self.state, &at.board, &now, &self.peer.who, board.parts.as_ref())
+            board_frame(&self.state, &at.board, &now, &self.peer.principal, board.parts.as_ref())
             && board.shown.replace(hash) != Some(hash)
         {
             let pause = self.state.boards.pause_after(text.len(), self.state.runtime.monotonic());
@@ -155,8 +155,9 @@ impl Connection {
                 return jobs::board_after(&self.jobs, number, seen, self.state.runtime.sleep(pause));
             }
         }
-        let changed =
-            |shown| team_board_changed(&self.state, &at.board, &self.peer.who, board.parts.as_ref(), shown);
+        let changed = |shown| {
+            team_board_changed(&self.state, &at.board, &self.peer.principal, board.parts.as_ref(), shown)
+        };
         match board.shown.and_then(changed) {
             Some(changed) => jobs::board_after(&self.jobs, number, seen, changed),
             None => jobs::board(&self.jobs, number, seen, false),
@@ -199,7 +200,7 @@ impl Connection {
         if self.watches.is_full() {
             return;
         }
-        let Ok(act) = join_act(&self.peer.who, &self.state, "supervisor", Some("supervisors")) else {
+        let Ok(act) = join_act(&self.peer.principal, &self.state, "supervisor", Some("supervisors")) else {
             return;
         };
         self.mark(agent, session, Joined::Asked);
@@ -251,10 +252,10 @@ impl Connection {
     /// removes the follower from the conversation after the absence timeout.
     pub(super) fn leave_for(&self, session: SessionId) {
         let state = Arc::clone(&self.state);
-        let who = self.peer.who.clone();
+        let principal = self.peer.principal.clone();
         let act = Act::Leave { then: AfterLeave::Keep };
-        let ask = ActRequest { by: who.by.clone(), id: state.draw_id(), after: None, act };
-        let left = state.sessions().ask(who, session, ask);
+        let request = ActRequest { by: principal.by.clone(), id: state.draw_id(), after: None, act };
+        let left = state.sessions().ask(principal, session, request);
         state.runtime.spawn(Box::pin(async move {
             let _ = left.await;
         }));

@@ -44,7 +44,7 @@ impl Connection {
     fn hold(&mut self, session: SessionId, text: Utf8Bytes) {
         if self.watches.hurries(session) {
             self.rested(session);
-            jobs::prioritize(&self.jobs, &self.state, self.peer.who.clone(), session);
+            jobs::prioritize(&self.jobs, &self.state, self.peer.principal.clone(), session);
         }
         self.held.push_back(text);
     }
@@ -151,21 +151,23 @@ impl Connection {
             }
             Op::Join => {
                 let role = acts::required("as", frame.r#as.as_deref())?;
-                let act = join_act(&self.peer.who, &self.state, role, frame.audience.as_deref())?;
-                self.state
-                    .audit_access(&Event::new(actor_name(&self.peer.who.by), "join").object(session), true);
+                let act = join_act(&self.peer.principal, &self.state, role, frame.audience.as_deref())?;
+                self.state.audit_access(
+                    &Event::new(actor_name(&self.peer.principal.by), "join").object(session),
+                    true,
+                );
                 self.submit(session, id, None, act);
             }
             op => {
                 let after = frame.after.map(Seq);
                 // As over REST, the session decides who may respond to an offer.
                 if self.is_staff() && !matches!(op, Op::Accept | Op::Decline) {
-                    require_writer(&self.peer.who)?;
+                    require_writer(&self.peer.principal)?;
                 }
                 let act = body_act.unwrap_or_else(|| frame.take_act())?;
                 // The error for an unknown target suggests names, which a customer must not see.
                 let act = match self.is_staff() {
-                    true => lookup::resolve_target(&self.state.center(), &self.peer.who, act)?,
+                    true => lookup::resolve_target(&self.state.center(), &self.peer.principal, act)?,
                     false => act,
                 };
                 self.submit_for(op, session, (id, after), act);
@@ -177,9 +179,10 @@ impl Connection {
     fn submit_for(&mut self, op: Op, session: SessionId, id: (&MessageId, Option<Seq>), act: Act) {
         if op == Op::Typing {
             // Typing is not acknowledged, so it is not tracked.
-            let request = ActRequest { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
+            let request =
+                ActRequest { by: self.peer.principal.by.clone(), id: id.0.clone(), after: None, act };
             let reply = (self.mailbox.clone(), UNANSWERED);
-            self.state.sessions().submit(self.peer.who.clone(), session, request, reply);
+            self.state.sessions().submit(self.peer.principal.clone(), session, request, reply);
             return;
         }
         self.submit(session, id.0, id.1, act);
@@ -202,10 +205,15 @@ impl Connection {
         self.next_tag += 1;
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. } | Act::Pull(_));
         let sent = Sent::begin(&self.state.runtime).with_id(id);
-        let request = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
+        let request = ActRequest { by: self.peer.principal.by.clone(), id: id.clone(), after, act };
         let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
         self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, pending, sent });
-        self.state.sessions().submit(self.peer.who.clone(), session, request, (self.mailbox.clone(), tag));
+        self.state.sessions().submit(
+            self.peer.principal.clone(),
+            session,
+            request,
+            (self.mailbox.clone(), tag),
+        );
     }
 
     fn state(&mut self, frame: &Frame<'_>, id: &MessageId) -> Result<(), Problem> {

@@ -63,7 +63,7 @@ pub enum Done {
 pub fn attach(
     jobs: &Jobs,
     state: &Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     at: (SessionId, Seq),
     reply: (Mailbox, u8),
 ) {
@@ -73,15 +73,15 @@ pub fn attach(
         if tries > 0 {
             state.runtime.sleep(Duration::from_millis(50 << tries.min(6))).await;
         }
-        if let Err(error) = admit_reader(&state, &who, session).await {
+        if let Err(error) = admit_reader(&state, &principal, session).await {
             return Done::Attached(session, Err(error));
         }
-        Done::Attached(session, state.sessions().attach(who, session, from, mailbox).await)
+        Done::Attached(session, state.sessions().attach(principal, session, from, mailbox).await)
     }));
 }
 
 /// Fetches a page of events. The job starts only after the previous page has been written to the socket.
-pub fn page(jobs: &Jobs, api: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
+pub fn page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, session: SessionId, from: Seq) {
     let api = Arc::clone(api);
     jobs.push(Box::pin(async move {
         let state = Arc::clone(&api);
@@ -91,7 +91,7 @@ pub fn page(jobs: &Jobs, api: &Arc<ApiState>, who: Principal, session: SessionId
         // against that limit as soon as it is fetched. Jobs are not polled while a socket write blocks, so a
         // separate task fetches and counts the page.
         api.runtime.spawn(Box::pin(async move {
-            let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
+            let page = client_page(&state, principal, session, from, PAGE_EVENTS).await.map(paging::fit);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
             drop(sender.send((page, charge)));
         }));
@@ -110,8 +110,8 @@ pub fn delay(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait_for: D
 
 /// Makes a session's owner load this session's journal before its other journals. An owner loads journals
 /// that have pending requests before journals that only have subscribers, so sending any request is enough.
-pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, who: Principal, session: SessionId) {
-    let asked = state.sessions().summary(who, session);
+pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, principal: Principal, session: SessionId) {
+    let asked = state.sessions().summary(principal, session);
     jobs.push(Box::pin(async move {
         let _ = asked.await;
         Done::Hurried
@@ -123,11 +123,11 @@ pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, who: Principal, session: S
 pub fn meet_demand(
     jobs: &Jobs,
     state: &ApiState,
-    who: Principal,
+    principal: Principal,
     (tag, session, request): (u64, SessionId, ActRequest),
     demand: Demand,
 ) {
-    let completed = state.sessions().complete(who, session, request, demand);
+    let completed = state.sessions().complete(principal, session, request, demand);
     jobs.push(Box::pin(async move { Done::Completed(tag, completed.await) }));
 }
 
@@ -135,37 +135,37 @@ pub fn meet_demand(
 pub fn offer(
     jobs: &Jobs,
     state: &Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     (session, purpose): (SessionId, Purpose),
     reservation: ReservationId,
 ) {
-    let about = about(Arc::clone(state), who, session, purpose);
+    let about = about(Arc::clone(state), principal, session, purpose);
     jobs.push(Box::pin(async move { Done::Offer(reservation, about.await.map(Box::new)) }));
 }
 
 /// Reads the details that an offer shows: the session's state and its first events.
 pub async fn about(
     state: Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     purpose: Purpose,
 ) -> Option<About> {
     let request = match purpose {
         Purpose::Consult(seq) => {
-            state.sessions().page(who.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
+            state.sessions().page(principal.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
         }
         Purpose::Offer | Purpose::Pull => None,
     };
     let request = request.and_then(|page| page.events.into_iter().next());
-    let beginning = state.sessions().page(who.clone(), session, Seq(0), BEGINNING);
-    let summary = state.sessions().summary(who.clone(), session).await.ok()?;
+    let beginning = state.sessions().page(principal.clone(), session, Seq(0), BEGINNING);
+    let summary = state.sessions().summary(principal.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
     // An offer for a previously parked conversation shows when the conversation was queued again, and the
     // customer's first message since parking. Those events may be beyond the first page, so read the latest
     // events too.
     if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
-        pages.extend(state.sessions().page(who, session, from, BEGINNING).await.ok());
+        pages.extend(state.sessions().page(principal, session, from, BEGINNING).await.ok());
     }
     Some(About::new(summary, &pages, request.as_deref()))
 }

@@ -28,9 +28,9 @@ impl Caller {
             ActionCommand::Report { .. } => return Err(Code::NotAllowed.into()),
         };
         let work = async {
-            let who = self.acting(Permission::RunActions)?;
-            let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Action(command) };
-            Ok(self.state.sessions().ask(who, session, request).await?)
+            let principal = self.acting(Permission::RunActions)?;
+            let request = ActRequest { by: principal.by.clone(), id, after: None, act: Act::Action(command) };
+            Ok(self.state.sessions().ask(principal, session, request).await?)
         };
         let event = self.event(action).object(session).detail(detail.unwrap_or_default());
         self.state.audit_change(event, work).await

@@ -97,11 +97,12 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
 
 /// Closes the chat in the caller's name, or in the system's if the caller has left it.
 async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
-    let ask = |who: Principal| {
-        let request = ActRequest { by: who.by.clone(), id: request_id(caller), after: None, act: Act::Close };
-        caller.state.router.ask(who, session, request)
+    let ask = |principal: Principal| {
+        let request =
+            ActRequest { by: principal.by.clone(), id: request_id(caller), after: None, act: Act::Close };
+        caller.state.router.ask(principal, session, request)
     };
-    let mut result = ask(caller.who.clone()).await;
+    let mut result = ask(caller.principal.clone()).await;
     if matches!(result, Err(RequestError::Rejected(Rejection::NotInSession | Rejection::NotAllowed))) {
         result = ask(system()).await;
     }

@@ -33,7 +33,7 @@ impl Backend {
 
 /// Rejects an authenticated caller who lacks a permission. It grants no access to data.
 pub fn permits(state: &ApiState, staff: &Staff, permission: Permission) -> Result<(), Problem> {
-    Rights::new(&state.center(), &staff.who).require(permission)
+    Rights::new(&state.center(), &staff.principal).require(permission)
 }
 
 /// An authenticated account or API key.
@@ -66,7 +66,7 @@ impl Deref for Caller {
 impl Caller {
     /// What the rules grant this caller.
     pub fn rights(&self) -> Rights<'_> {
-        Rights::new(&self.state.center(), &self.who)
+        Rights::new(&self.state.center(), &self.principal)
     }
 
     /// The identity with which the caller acts on sessions. Reading needs [`Self::conversation`].

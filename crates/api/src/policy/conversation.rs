@@ -57,31 +57,41 @@ pub enum Read {
 /// A conversation that the caller may read.
 pub struct Conversation {
     pub(super) caller: Caller,
-    who: Principal,
+    principal: Principal,
     pub(super) summary: Summary,
 }
 
 /// Applies the table to a reader whose unit and membership the session's owner checks next.
-pub async fn admit_reader(state: &ApiState, who: &Principal, session: SessionId) -> Result<(), RequestError> {
-    let rights = Rights::new(&state.center(), who);
+pub async fn admit_reader(
+    state: &ApiState,
+    principal: &Principal,
+    session: SessionId,
+) -> Result<(), RequestError> {
+    let rights = Rights::new(&state.center(), principal);
     let is_admitted = match rights.reach(Permission::ReadConversation) {
         // The table is about staff.
-        Reach::No | Reach::Held => matches!(who.by, Actor::Party(_) | Actor::System),
+        Reach::No | Reach::Held => matches!(principal.by, Actor::Party(_) | Actor::System),
         Reach::Open => {
-            let is_limited = rights.must_have_acted(&state.router.summary(who.clone(), session).await?.head);
-            !is_limited || has_acted(state, who, session).await?
+            let is_limited =
+                rights.must_have_acted(&state.router.summary(principal.clone(), session).await?.head);
+            !is_limited || has_acted(state, principal, session).await?
         }
         Reach::Own | Reach::Unit | Reach::All => true,
     };
     if is_admitted { Ok(()) } else { Err(Rejection::NoSession.into()) }
 }
 
-async fn has_acted(state: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {
+async fn has_acted(
+    state: &ApiState,
+    principal: &Principal,
+    session: SessionId,
+) -> Result<bool, RequestError> {
     let mut from = Seq(0);
     loop {
-        let page = state.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = state.router.page(principal.clone(), session, from, PAGE_EVENTS).await?;
         let is_found = page.events.iter().any(|event| {
-            event.by == who.by || matches!(&event.what, EventKind::Created(init) if init.creator == who.by)
+            event.by == principal.by
+                || matches!(&event.what, EventKind::Created(init) if init.creator == principal.by)
         });
         if is_found || !page.more || page.next <= from {
             return Ok(is_found);
@@ -96,14 +106,14 @@ pub(super) async fn own_summary(
     staff: &Staff,
     session: SessionId,
 ) -> Result<(Summary, Principal), Problem> {
-    let who = own_reader(state, staff, session).await?;
-    Ok((state.router.summary(who.clone(), session).await?, who))
+    let principal = own_reader(state, staff, session).await?;
+    Ok((state.router.summary(principal.clone(), session).await?, principal))
 }
 
 async fn own_reader(state: &ApiState, staff: &Staff, session: SessionId) -> Result<Principal, Problem> {
-    let who = Rights::new(&state.center(), &staff.who).principal(Permission::ReadConversation);
-    admit_reader(state, &who, session).await?;
-    Ok(who)
+    let principal = Rights::new(&state.center(), &staff.principal).principal(Permission::ReadConversation);
+    admit_reader(state, &principal, session).await?;
+    Ok(principal)
 }
 
 impl Caller {
@@ -149,7 +159,7 @@ impl Caller {
             Read::Transcript => self.state.audit_access(&event("transcript_read"), found.is_ok()),
             Read::Matches => self.state.audit_access(&event("record_search"), found.is_ok()),
         }
-        found.map(|(summary, who)| Conversation { caller: self.clone(), who, summary })
+        found.map(|(summary, principal)| Conversation { caller: self.clone(), principal, summary })
     }
 
     /// A conversation's events, as a page, long poll or stream.
@@ -166,8 +176,8 @@ impl Caller {
             self.state.audit_hourly(&event, Outcome::Requested);
         }
         let response = async {
-            let who = own_reader(&self.state, self, session).await?;
-            let reader = Reader { who, session, until: self.expires, staff: true };
+            let principal = own_reader(&self.state, self, session).await?;
+            let reader = Reader { principal, session, until: self.expires, staff: true };
             stream::events(Arc::clone(&self.state), reader, headers, params).await
         };
         let response = response.await;
@@ -185,12 +195,12 @@ impl Caller {
         through: Option<SessionId>,
     ) -> Result<Link, Problem> {
         let link = async {
-            let who = match related_summary(&self.state, &*self.router, self, through, session).await? {
-                Some((_, who)) => who,
+            let principal = match related_summary(&self.state, &*self.router, self, through, session).await? {
+                Some((_, principal)) => principal,
                 None => own_reader(&self.state, self, session).await?,
             };
             let held = through.filter(|_| !self.rights().unit_wide(Permission::ReadHistory));
-            files::link(&self.state, who, session, seq, Some(Box::new(self.grant.clone())), held).await
+            files::link(&self.state, principal, session, seq, Some(Box::new(self.grant.clone())), held).await
         };
         let link = link.await;
         self.state.audit_access(
@@ -204,8 +214,8 @@ impl Caller {
     pub async fn admit_invitation(&self, session: SessionId) -> Result<(), Problem> {
         let result = async {
             let rights = self.rights();
-            let who = self.acting(Permission::Invite)?;
-            let Summary { head, parties, .. } = self.router.summary(who, session).await?;
+            let principal = self.acting(Permission::Invite)?;
+            let Summary { head, parties, .. } = self.router.summary(principal, session).await?;
             // An agent may read a conversation after leaving it, but must not add a customer to it.
             let is_present = rights
                 .account()
@@ -244,9 +254,9 @@ impl Caller {
     pub async fn redactable(&self, session: SessionId) -> Result<Redactable, Problem> {
         let rejected =
             |_: &Problem| self.state.audit_access(&self.event("message_redact").object(session), false);
-        let who = self.acting(Permission::Redact).inspect_err(rejected)?;
-        let head = Arc::new(self.router.summary(who.clone(), session).await?.head);
-        Ok(Redactable { router: Arc::clone(&self.router), who, head })
+        let principal = self.acting(Permission::Redact).inspect_err(rejected)?;
+        let head = Arc::new(self.router.summary(principal.clone(), session).await?.head);
+        Ok(Redactable { router: Arc::clone(&self.router), principal, head })
     }
 }
 
@@ -259,7 +269,7 @@ impl Conversation {
     /// The identity for reading its events.
     pub fn reader(&self) -> Reader {
         Reader {
-            who: self.who.clone(),
+            principal: self.principal.clone(),
             session: self.summary.head.id,
             until: self.caller.expires,
             staff: true,
@@ -277,7 +287,7 @@ impl Conversation {
         let head = &self.summary.head;
         let rights = caller.rights();
         let is_held = rights.reach(Permission::UseContact) == Reach::Held
-            && still_holds(&caller.state, &self.who, head.id).await?;
+            && still_holds(&caller.state, &self.principal, head.id).await?;
         if !rights.covers(Permission::UseContact, &head.unit, is_held) {
             return Ok(None);
         }
@@ -313,12 +323,12 @@ impl Conversation {
         let router = &*self.caller.router;
         let session = self.summary.head.id;
         let query = text.for_conversation(&router.contacts(), session).await?;
-        excerpts(router, &self.who, session, &query).await
+        excerpts(router, &self.principal, session, &query).await
     }
 
     /// Its figures as the caller sees them, and the last event that they include.
     pub async fn figures(&self) -> Result<(Breakdown, Seq), Problem> {
-        compute(&*self.caller.router, &self.who, self.summary.head.id).await
+        compute(&*self.caller.router, &self.principal, self.summary.head.id).await
     }
 }
 
@@ -326,7 +336,7 @@ impl Conversation {
 #[derive(Clone)]
 pub struct Redactable {
     router: Arc<dyn StaffRouter>,
-    who: Principal,
+    principal: Principal,
     head: Arc<Head>,
 }
 
@@ -346,13 +356,13 @@ impl Redactable {
             Err(SourceError::Unreadable(_)) => return Err(Code::Quarantined.into()),
             Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
         };
-        let who = Principal {
+        let principal = Principal {
             by,
             roles: vec![StaffRole::Supervisor],
             units: vec![head.unit.clone()],
             is_in_background: false,
         };
-        Ok(Some(Self { router: Arc::clone(router), who, head: Arc::new(head) }))
+        Ok(Some(Self { router: Arc::clone(router), principal, head: Arc::new(head) }))
     }
 
     /// For removing from a conversation's forwards what was deleted in it.
@@ -390,9 +400,9 @@ impl Redactable {
         let mut related = state.privacy(&*self.router).related(vec![Head::clone(&self.head)], follow).await?;
         related.retain(|it| !it.head.erased && it.head.id != self.head.id);
         let permit = |Relative { head, relation }| {
-            let mut who = self.who.clone();
-            who.units.extend((relation != Relation::Earlier).then(|| head.unit.clone()));
-            (relation, Self { router: Arc::clone(&self.router), who, head: Arc::new(head) })
+            let mut principal = self.principal.clone();
+            principal.units.extend((relation != Relation::Earlier).then(|| head.unit.clone()));
+            (relation, Self { router: Arc::clone(&self.router), principal, head: Arc::new(head) })
         };
         Ok(related.into_iter().map(permit).collect())
     }
@@ -457,8 +467,8 @@ impl Redactable {
     }
 
     /// The identity for reading and redacting the conversation.
-    pub const fn who(&self) -> &Principal {
-        &self.who
+    pub const fn principal(&self) -> &Principal {
+        &self.principal
     }
 
     /// Whether a legal hold covers the conversation.

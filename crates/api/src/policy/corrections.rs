@@ -89,9 +89,9 @@ impl Caller {
             .map(|cc| Act::Data { set: BTreeMap::from([(REPLY_CC.to_owned(), cc)]), remove: Vec::new() });
         let tags = merged_tags(&source.head, &target.head, &center).map(Act::Tags);
         for act in [copy, tags, assign].into_iter().flatten() {
-            let who = self.acting(Permission::Write)?;
-            let request = ActRequest { by: who.by.clone(), id: self.state.draw_id(), after: None, act };
-            self.state.sessions().ask(who, target.head.id, request).await?;
+            let principal = self.acting(Permission::Write)?;
+            let request = ActRequest { by: principal.by.clone(), id: self.state.draw_id(), after: None, act };
+            self.state.sessions().ask(principal, target.head.id, request).await?;
         }
         Ok(())
     }
@@ -151,9 +151,9 @@ impl Caller {
         after: Option<Seq>,
         correction: Correction,
     ) -> Result<Receipt, Problem> {
-        let who = self.acting(Permission::Write)?;
-        let request = ActRequest { by: who.by.clone(), id, after, act: Act::Correct(correction) };
-        match self.state.sessions().ask(who, session, request).await {
+        let principal = self.acting(Permission::Write)?;
+        let request = ActRequest { by: principal.by.clone(), id, after, act: Act::Correct(correction) };
+        match self.state.sessions().ask(principal, session, request).await {
             Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {
                 Err(Code::AlreadyClosed.into())
             }

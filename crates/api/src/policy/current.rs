@@ -60,8 +60,8 @@ impl ApiState {
             if contact.block(&reader.conversation(&head), &link, now).is_some() {
                 return Ok(None);
             }
-            let who = Principal::of(Actor::Party(CREATOR));
-            let summary = match self.sessions().summary(who.clone(), head.id).await {
+            let principal = Principal::of(Actor::Party(CREATOR));
+            let summary = match self.sessions().summary(principal.clone(), head.id).await {
                 Err(RequestError::Rejected(_)) => continue,
                 other => other?,
             };
@@ -69,7 +69,7 @@ impl ApiState {
                 summary.parties.iter().any(|party| party.id == CREATOR && party.role == Role::Customer)
             } else {
                 let from = Seq((summary.seq.0 + 1).saturating_sub(TAIL as u64));
-                let tail = self.sessions().page(who, head.id, from, TAIL).await?;
+                let tail = self.sessions().page(principal, head.id, from, TAIL).await?;
                 ends_unread(&tail.events)
             };
             if continues {

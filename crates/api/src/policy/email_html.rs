@@ -16,9 +16,9 @@ impl Caller {
         seq: Seq,
         through: Option<SessionId>,
     ) -> Result<String, Problem> {
-        let who = self.record(session, through, Read::Transcript).await?.reader().who;
+        let principal = self.record(session, through, Read::Transcript).await?.reader().principal;
         let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
-        let page = match self.state.sessions().page(who, session, before, 1).await {
+        let page = match self.state.sessions().page(principal, session, before, 1).await {
             Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoMessage.into()),
             page => page?,
         };

@@ -38,7 +38,7 @@ pub enum News {
 #[derive(Debug)]
 pub struct Follower {
     state: Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     last: Seq,
     attached: bool,
@@ -52,10 +52,10 @@ pub struct Follower {
 impl Follower {
     /// Creates a reader that starts after the event `last`.
     #[must_use]
-    pub fn new(state: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
+    pub fn new(state: Arc<ApiState>, principal: Principal, session: SessionId, last: Seq) -> Self {
         let (mailbox, inbox) = Inbox::open();
         let _open = state.streams.requests.join();
-        Self { state, who, session, last, attached: false, pending: None, mailbox, inbox, _open }
+        Self { state, principal, session, last, attached: false, pending: None, mailbox, inbox, _open }
     }
 
     /// Waits for the next update.
@@ -97,7 +97,9 @@ impl Follower {
 
     async fn catch_up(&mut self) -> Result<Option<News>, RequestError> {
         let router = self.state.sessions();
-        let over = match router.attach(self.who.clone(), self.session, self.last, self.mailbox.clone()).await
+        let over = match router
+            .attach(self.principal.clone(), self.session, self.last, self.mailbox.clone())
+            .await
         {
             Ok(_) => {
                 self.attached = true;
@@ -110,7 +112,8 @@ impl Follower {
             ) => true,
             Err(error) => return Err(error),
         };
-        let page = client_page(&self.state, self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
+        let page =
+            client_page(&self.state, self.principal.clone(), self.session, self.last, PAGE_EVENTS).await?;
         let page = paging::fit(page);
         self.last = self.last.max(page.next);
         if !page.events.is_empty() {

@@ -39,18 +39,18 @@ pub struct ThreadEnd {
     pub next: SessionId,
 }
 
-fn may_count(router: &dyn StaffRouter, who: &Principal) -> bool {
-    Rights::new(&router.center(), who).may(Permission::FollowUp)
+fn may_count(router: &dyn StaffRouter, principal: &Principal) -> bool {
+    Rights::new(&router.center(), principal).may(Permission::FollowUp)
 }
 
 /// The count for the caller's board.
-pub fn latest_follow_up_count(router: &dyn StaffRouter, who: &Principal) -> Option<u32> {
-    may_count(router, who).then(|| router.latest_follow_up_count(&who.units))?
+pub fn latest_follow_up_count(router: &dyn StaffRouter, principal: &Principal) -> Option<u32> {
+    may_count(router, principal).then(|| router.latest_follow_up_count(&principal.units))?
 }
 
 /// An identity that reads what agents see, in the caller's units.
 fn reader(caller: &Staff) -> Principal {
-    Principal::in_units(Actor::Integration("through".into()), caller.who.units.clone())
+    Principal::in_units(Actor::Integration("through".into()), caller.principal.units.clone())
 }
 
 /// A conversation that the caller may read only because it is listed, and the identity for reading it.
@@ -60,8 +60,8 @@ pub(super) async fn listed_summary(
     caller: &Staff,
     session: SessionId,
 ) -> Result<Option<(Summary, Principal)>, Problem> {
-    let rights = Rights::new(&state.center(), &caller.who);
-    if !may_count(router, &caller.who) || rights.unit_wide(Permission::ReadConversation) {
+    let rights = Rights::new(&state.center(), &caller.principal);
+    if !may_count(router, &caller.principal) || rights.unit_wide(Permission::ReadConversation) {
         return Ok(None);
     }
     let head = router.contacts().head(session).await.map_err(unavailable)?;
@@ -79,14 +79,14 @@ impl Caller {
         self.rights().require(Permission::FollowUp)?;
         self.audit_list("follow-ups");
         let router = &self.router;
-        let units = &self.who.units;
+        let units = &self.principal.units;
         Ok(tokio::try_join!(router.follow_ups(units.clone(), paging), router.follow_up_count(units.clone()))?)
     }
 
     /// Waits briefly until the board's counts are recent.
     pub(super) async fn refresh_counts(&self) {
-        if may_count(&*self.router, &self.who) {
-            let follow_ups = self.router.follow_up_count(self.who.units.clone());
+        if may_count(&*self.router, &self.principal) {
+            let follow_ups = self.router.follow_up_count(self.principal.units.clone());
             tokio::select! {
                 _ = futures_util::future::join(follow_ups, self.unit_counts(UnitList::Unattended)) => {}
                 () = self.state.runtime.sleep(COUNT_TIMEOUT) => {}
@@ -132,9 +132,9 @@ impl Caller {
         // The act sets a state, so a client's retry needs no id of its own.
         let id = MessageId(format!("follow-up-{:032x}", self.state.runtime.random()));
         let act = Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false });
-        let request = ActRequest { by: self.who.by.clone(), id, after: None, act };
+        let request = ActRequest { by: self.principal.by.clone(), id, after: None, act };
         self.router.ask(self.rights().principal(Permission::FollowUp), session, request).await?;
-        self.who.units.iter().for_each(|unit| self.router.forget_follow_ups(unit));
+        self.principal.units.iter().for_each(|unit| self.router.forget_follow_ups(unit));
         Ok(())
     }
 }

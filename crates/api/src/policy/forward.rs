@@ -88,7 +88,7 @@ impl Caller {
             files: Vec::new(),
         };
         let mut selected = forwarded.select_related(head, &asked.related).await?;
-        selected.extend(forwarded.select(conversation.reader().who, source, &asked.messages).await?);
+        selected.extend(forwarded.select(conversation.reader().principal, source, &asked.messages).await?);
         selected.sort_by_key(|it| it.event.at);
         for message in selected {
             forwarded.add(message, service).await?;
@@ -99,10 +99,10 @@ impl Caller {
     /// Only a conversation's owner knows who may change it. It checks an empty change like any other, and
     /// stores nothing.
     async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
-        let who = self.acting(Permission::Write)?;
+        let principal = self.acting(Permission::Write)?;
         let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
-        let request = ActRequest { by: who.by.clone(), id: self.state.draw_id(), after: None, act };
-        self.router.ask(who, session, request).await?;
+        let request = ActRequest { by: principal.by.clone(), id: self.state.draw_id(), after: None, act };
+        self.router.ask(principal, session, request).await?;
         Ok(())
     }
 }
@@ -142,14 +142,14 @@ impl Forwarded {
             }
             let through = caller.conversation(session).await.is_err().then_some(self.source);
             let conversation = caller.record(session, through, Read::Transcript).await?;
-            selected.extend(self.select(conversation.reader().who, session, messages).await?);
+            selected.extend(self.select(conversation.reader().principal, session, messages).await?);
         }
         Ok(selected)
     }
 
     async fn select(
         &self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         seqs: &[u64],
     ) -> Result<Vec<Selected>, Problem> {
@@ -158,7 +158,7 @@ impl Forwarded {
         let mut from = Some(Seq(0));
         let mut selected: Vec<Arc<Event>> = Vec::new();
         while let Some(start) = from {
-            let page = self.caller.router.page(who.clone(), session, start, PAGE_EVENTS).await?;
+            let page = self.caller.router.page(principal.clone(), session, start, PAGE_EVENTS).await?;
             from = (page.more && page.next > start).then_some(page.next);
             for event in page.events {
                 amendments.collect(&event);
@@ -220,25 +220,29 @@ impl Forwarded {
         let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
         let id = MessageId(format!("forward {copy}"));
         let act = Act::Data { set, remove: Vec::new() };
-        let who = Principal::of(Actor::System);
+        let principal = Principal::of(Actor::System);
         self.caller
             .router
-            .ask(who.clone(), self.source, ActRequest { by: Actor::System, id: id.clone(), after: None, act })
+            .ask(
+                principal.clone(),
+                self.source,
+                ActRequest { by: Actor::System, id: id.clone(), after: None, act },
+            )
             .await?;
         for session in &self.quoted_forwards {
             let act = Act::Correct(Correction::LinkCopy { copy });
             let request = ActRequest { by: Actor::System, id: id.clone(), after: None, act };
-            self.caller.router.ask(who.clone(), *session, request).await?;
+            self.caller.router.ask(principal.clone(), *session, request).await?;
         }
         Ok(())
     }
 
     /// Sends the files in the new conversation. A retry sends those that are missing.
-    pub async fn copy_files(&self, who: &Principal, session: SessionId) -> Result<(), Problem> {
+    pub async fn copy_files(&self, principal: &Principal, session: SessionId) -> Result<(), Problem> {
         for (index, (copy, name, bytes)) in self.files.clone().into_iter().enumerate() {
             let id = MessageId(format!("forwarded file {index}"));
             let file = NewFile {
-                who: who.clone(),
+                principal: principal.clone(),
                 session,
                 id,
                 after: Some(0),

@@ -98,7 +98,7 @@ impl Caller {
             InboxView::Parked => self.parked(agent, paging).await,
             InboxView::FollowUp => {
                 self.rights().require(Permission::FollowUp)?;
-                Ok(self.router.follow_ups(self.who.units.clone(), paging).await?.into())
+                Ok(self.router.follow_ups(self.principal.units.clone(), paging).await?.into())
             }
             InboxView::All => {
                 let Paging { limit, cursor } = paging;
@@ -122,7 +122,7 @@ impl Caller {
         let contact = contact_id_of(&*self.router, session).await?;
         let states = vec![RecordState::New, RecordState::Open];
         let query = RecordQuery { states, limit, ..RecordQuery::default() };
-        let mut heads = records_of(&*self.router, contact, &self.who, &query).await?.heads;
+        let mut heads = records_of(&*self.router, contact, &self.principal, &query).await?.heads;
         heads.retain(|(id, head)| *id != session && head.inbox.is_some());
         Ok(RecordPage { heads, cursor: None }.into())
     }
@@ -148,8 +148,8 @@ impl Caller {
         self.rights().require(Permission::ListInbox)?;
         let center = self.state.center();
         let is_default = list == UnitList::Unattended && agent.is_none() && queue.is_none();
-        let team = team_queues(&center, &self.who).filter(|_| is_default).map(<[String]>::to_vec);
-        let selection = Selection { units: self.who.units.clone(), queue, agent, team, reader: None };
+        let team = team_queues(&center, &self.principal).filter(|_| is_default).map(<[String]>::to_vec);
+        let selection = Selection { units: self.principal.units.clone(), queue, agent, team, reader: None };
         Ok(self.router.unit_list(list, selection, paging).await?.into())
     }
 
@@ -167,7 +167,7 @@ impl Caller {
         // The cursor of a workbin in another unit would reveal the number of its conversations.
         let may_open = center.agents.get(&agent).is_some_and(|found| self.may_open_personal(&agent, found));
         let workbin = may_open.then(|| WorkbinId::Agent(agent.clone()));
-        let units = self.who.units.clone();
+        let units = self.principal.units.clone();
         let is_colleague =
             center.agents.get(&agent).is_some_and(|it| it.units.iter().any(|unit| units.contains(unit)));
         let parked = if is_colleague {
@@ -188,7 +188,7 @@ impl Caller {
     async fn waiting(&self, queue: Option<String>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.state.center();
         let rights = self.rights();
-        let units = self.who.units.clone();
+        let units = self.principal.units.clone();
         let mut filter = SessionFilter { limit: paging.limit + 1, units, ..SessionFilter::default() };
         (filter.after_time, filter.after_session) =
             paging.cursor.as_deref().map(position).transpose()?.unzip();
@@ -225,7 +225,7 @@ impl Caller {
     async fn parked(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.state.center();
         let rights = self.rights();
-        let units = self.who.units.clone();
+        let units = self.principal.units.clone();
         let reader = rights.limited_to(Permission::OpenWorkbins)?.cloned();
         // A few workbins are cheaper to merge than the unit's list is to filter.
         let has_many = reader.is_none()
@@ -257,7 +257,7 @@ impl Caller {
         workbins.retain(|workbin| only.as_ref().is_none_or(|only| only == workbin));
         let is_partial = workbins.len() > WORKBINS_MAX;
         workbins.truncate(WORKBINS_MAX);
-        let mut page = self.router.workbins(workbins, self.who.units.clone(), paging).await?;
+        let mut page = self.router.workbins(workbins, self.principal.units.clone(), paging).await?;
         // An agent who has moved to another unit keeps their workbin there to themselves.
         page.heads.retain(|(_, head)| {
             let workbin = head.parking.as_ref().and_then(|parking| parking.workbin.as_ref());
@@ -271,7 +271,10 @@ impl Caller {
         let reader = self.router.contacts();
         let reads: Vec<_> = sessions.into_iter().map(|session| reader.head(session)).collect();
         let heads = try_join_all(reads).await.map_err(unavailable)?.into_iter().flatten();
-        Ok(heads.filter(|head| self.who.units.contains(&head.unit)).map(|head| (head.id, head)).collect())
+        Ok(heads
+            .filter(|head| self.principal.units.contains(&head.unit))
+            .map(|head| (head.id, head))
+            .collect())
     }
 
     /// A head does not show who has the conversation, or whether it is waiting.

@@ -17,22 +17,22 @@ use super::{Caller, Permission, Rights};
 const UNATTENDED_MAX: u32 = 1_000;
 
 /// The queues whose unattended conversations the caller sees by default; `None` for all.
-pub(super) fn team_queues<'a>(center: &'a Center, who: &Principal) -> Option<&'a [String]> {
-    let rights = Rights::new(center, who);
+pub(super) fn team_queues<'a>(center: &'a Center, principal: &Principal) -> Option<&'a [String]> {
+    let rights = Rights::new(center, principal);
     let agent = rights.account().filter(|_| !rights.unit_wide(Permission::SeeAgents))?;
     Some(center.agents.get(agent)?.serves())
 }
 
-fn team_count(center: &Center, who: &Principal, counts: &[Arc<ListCounts>]) -> u32 {
-    let Some(own) = team_queues(center, who) else {
+fn team_count(center: &Center, principal: &Principal, counts: &[Arc<ListCounts>]) -> u32 {
+    let Some(own) = team_queues(center, principal) else {
         return counts.iter().flat_map(|counts| counts.teams.values()).sum();
     };
     let teams: BTreeSet<_> = own.iter().cloned().map(Some).chain([None]).collect();
     counts.iter().flat_map(|counts| teams.iter().filter_map(move |team| counts.teams.get(team))).sum()
 }
 
-fn may_count(center: &Center, who: &Principal) -> bool {
-    Rights::new(center, who).may(Permission::ListInbox)
+fn may_count(center: &Center, principal: &Principal) -> bool {
+    Rights::new(center, principal).may(Permission::ListInbox)
 }
 
 /// The unattended conversations of a caller's units, as they were last counted.
@@ -42,20 +42,20 @@ pub(super) struct Unattended {
 }
 
 impl Unattended {
-    pub(super) fn latest(router: &dyn StaffRouter, who: &Principal) -> Option<Self> {
-        let center = Some(router.center()).filter(|center| may_count(center, who))?;
-        let counts: Vec<_> = who
+    pub(super) fn latest(router: &dyn StaffRouter, principal: &Principal) -> Option<Self> {
+        let center = Some(router.center()).filter(|center| may_count(center, principal))?;
+        let counts: Vec<_> = principal
             .units
             .iter()
             .filter_map(|unit| router.latest_unit_counts(UnitList::Unattended, unit))
             .collect();
-        let has_inbox = who.units.iter().any(|unit| center.unit_has_inbox(unit));
-        (counts.len() == who.units.len()).then_some(Self { counts, has_inbox })
+        let has_inbox = principal.units.iter().any(|unit| center.unit_has_inbox(unit));
+        (counts.len() == principal.units.len()).then_some(Self { counts, has_inbox })
     }
 
     /// The count for the board of anyone with the same roles and units.
-    pub(super) fn count(&self, center: &Center, who: &Principal) -> Option<u32> {
-        let count = team_count(center, who, &self.counts);
+    pub(super) fn count(&self, center: &Center, principal: &Principal) -> Option<u32> {
+        let count = team_count(center, principal, &self.counts);
         (count > 0 || self.has_inbox).then_some(count.min(UNATTENDED_MAX))
     }
 }
@@ -77,11 +77,11 @@ fn side_by_side<K: Clone + Ord>(
 impl Caller {
     /// The counts of a list in each of the caller's units.
     pub(super) async fn unit_counts(&self, list: UnitList) -> Result<Vec<Arc<ListCounts>>, RequestError> {
-        if !may_count(&self.state.center(), &self.who) {
+        if !may_count(&self.state.center(), &self.principal) {
             return Ok(Vec::new());
         }
         let reads: Vec<_> =
-            self.who.units.iter().map(|unit| self.router.unit_counts(list, unit.clone())).collect();
+            self.principal.units.iter().map(|unit| self.router.unit_counts(list, unit.clone())).collect();
         try_join_all(reads).await
     }
 
@@ -99,7 +99,7 @@ impl Caller {
         let agents = agents.into_iter().flatten().filter(|(agent, _)| own.is_none() || own == agent.as_ref());
         Ok(InboxCounts {
             open: open.iter().map(|counts| counts.total).sum(),
-            unattended: team_count(&self.state.center(), &self.who, &unattended),
+            unattended: team_count(&self.state.center(), &self.principal, &unattended),
             snoozed: parked.iter().map(|counts| counts.total).sum(),
             channels: channels
                 .map(|(channel, [open, unattended])| ChannelBacklog { channel, open, unattended })

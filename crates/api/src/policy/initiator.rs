@@ -84,7 +84,7 @@ impl Initiator {
 impl Conversation {
     /// Whether this rule keeps the customer's history from the caller.
     pub async fn hides_history(&self) -> Result<bool, Problem> {
-        let Some(agent) = self.caller.who.plain_agent() else { return Ok(false) };
+        let Some(agent) = self.caller.principal.plain_agent() else { return Ok(false) };
         Ok(!Initiator::of(&self.caller.state, self.summary.head.id).await?.admits(agent))
     }
 }
@@ -94,13 +94,13 @@ impl Conversation {
 /// streams such an event to an agent, but interrupts the stream, so that the event passes through here.
 pub async fn client_page(
     state: &ApiState,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     from: Seq,
     limit: usize,
 ) -> Result<EventPage, RequestError> {
-    let agent = who.plain_agent().cloned();
-    let mut page = state.sessions().page(who, session, from, limit).await?;
+    let agent = principal.plain_agent().cloned();
+    let mut page = state.sessions().page(principal, session, from, limit).await?;
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
     };

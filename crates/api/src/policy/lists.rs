@@ -30,14 +30,15 @@ impl Caller {
         let router = &*self.router;
         let (seen, today, ()) = tokio::join!(
             recent_overview(state, router),
-            today::recent(state, router, &self.who),
+            today::recent(state, router, &self.principal),
             self.refresh_counts(),
         );
         self.audit_list("board");
         let center = router.center();
-        let follow_ups = latest_follow_up_count(router, &self.who);
-        let unattended = Unattended::latest(router, &self.who).and_then(|it| it.count(&center, &self.who));
-        let view = View { center: &center, who: &self.who, parts: None };
+        let follow_ups = latest_follow_up_count(router, &self.principal);
+        let unattended =
+            Unattended::latest(router, &self.principal).and_then(|it| it.count(&center, &self.principal));
+        let view = View { center: &center, principal: &self.principal, parts: None };
         let snapshot = state.boards.snapshot(router, &seen);
         let board = view.board(&seen, &snapshot.index, &router.queues(), today.as_deref());
         Json(Board { follow_ups, unattended, ..board }).into_response()
@@ -45,8 +46,8 @@ impl Caller {
 
     /// What the staff socket needs. It applies the policy to each frame.
     pub fn socket_permit(&self) -> Result<(Principal, Roster, BoardFeed), Problem> {
-        let who = self.acting(Permission::Connect)?;
-        Ok((who, Roster::new(&self.router), BoardFeed(Arc::clone(&self.router))))
+        let principal = self.acting(Permission::Connect)?;
+        Ok((principal, Roster::new(&self.router), BoardFeed(Arc::clone(&self.router))))
     }
 
     /// A group workbin belongs to everyone in its unit.
@@ -80,7 +81,7 @@ impl Caller {
                 center.workbins.get(name).is_some_and(|it| self.may_open_group(&it.unit))
             }
         };
-        let mut units = self.who.units.clone();
+        let mut units = self.principal.units.clone();
         if !is_open {
             // An agent who has moved to another unit keeps their workbin there to themselves.
             units.retain(|unit| self.may_open_group(unit) && !center.has_workbin(&workbin, unit));

@@ -19,8 +19,8 @@ pub struct Recipient {
 impl Recipient {
     /// A stream calls this after it has got events and before it sends them, so none passes after a change.
     pub(crate) async fn check(self, state: &ApiState) -> Result<(), Problem> {
-        let who = Principal::of(Actor::Party(self.party));
-        let summary = state.sessions().summary(who, self.session).await?;
+        let principal = Principal::of(Actor::Party(self.party));
+        let summary = state.sessions().summary(principal, self.session).await?;
         Ok(check_recipient(&summary, self.address)?)
     }
 }

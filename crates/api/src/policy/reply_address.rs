@@ -130,7 +130,7 @@ impl Caller {
         let parsed = Policy::new(&self.state.center(), None).parse(IdentifierKind::Email, address);
         let Ok(identifier) = parsed else { return Ok(false) };
         let holders = self.router.contacts().holders(&[identifier]).await.map_err(unavailable)?;
-        let visible = holders.iter().filter(|holder| holder.is_visible_in(&self.who.units));
+        let visible = holders.iter().filter(|holder| holder.is_visible_in(&self.principal.units));
         Ok(visible.flat_map(|holder| held_emails(holder, "")).any(|held| held == address))
     }
 
@@ -177,8 +177,12 @@ impl Caller {
                 .map(|it| Concerned { session, is_certain: true, owns_contact: it.verified })
                 .collect());
         }
-        let query =
-            HistoryQuery { units: self.who.units.clone(), limit: limits::RECENT, cursor: None, items: false };
+        let query = HistoryQuery {
+            units: self.principal.units.clone(),
+            limit: limits::RECENT,
+            cursor: None,
+            items: false,
+        };
         let mut found = Vec::new();
         let mut people = BTreeSet::new();
         for entry in reader.history(contact, &query).await.map_err(unavailable)?.entries {
@@ -197,7 +201,7 @@ impl Caller {
     /// Changes the address in a conversation and in the others of its thread, which are the same customer's. The
     /// conversation itself is last, so that a retry still finds the old address.
     async fn redirect(&self, id: &MessageId, summary: &Summary, address: String) -> Result<(), Problem> {
-        let Ok(who) = self.acting(Permission::Write) else { return Ok(()) };
+        let Ok(principal) = self.acting(Permission::Write) else { return Ok(()) };
         let system = || Principal::of(Actor::System);
         let own = &summary.head;
         let paging = Paging { limit: RECORDS_PAGE, cursor: None };
@@ -209,13 +213,13 @@ impl Caller {
                 self.set_address(system(), id, &other, address.clone()).await?;
             }
         }
-        self.set_address(who, id, summary, address).await
+        self.set_address(principal, id, summary, address).await
     }
 
     /// Sets a conversation's address once per request `id`, or removes it if `address` is empty.
     async fn set_address(
         &self,
-        who: Principal,
+        principal: Principal,
         id: &MessageId,
         summary: &Summary,
         address: String,
@@ -228,8 +232,8 @@ impl Caller {
                 BTreeMap::from([(WRONG_ADDRESS.to_owned(), typed_address(summary).unwrap_or_default())]);
             set.extend((!address.is_empty()).then(|| (ADDRESS_KEY.to_owned(), address.clone())));
             let act = Act::Data { set, remove: Vec::new() };
-            let request = ActRequest { by: who.by.clone(), id: id.clone(), after: None, act };
-            match self.router.ask(who, session, request).await {
+            let request = ActRequest { by: principal.by.clone(), id: id.clone(), after: None, act };
+            match self.router.ask(principal, session, request).await {
                 Ok(_) => return Ok(()),
                 Err(RequestError::Rejected(Rejection::Stopped)) => {}
                 // Do not fail the request: the contact change is already stored, and a retry would be

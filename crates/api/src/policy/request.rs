@@ -35,7 +35,7 @@ pub struct Customer {
 impl Customer {
     /// The customer's identity for the router.
     #[must_use]
-    pub const fn who(&self) -> Principal {
+    pub const fn principal(&self) -> Principal {
         Principal::of(Actor::Party(self.party))
     }
 
@@ -43,7 +43,7 @@ impl Customer {
     /// marks a client that is not showing the conversation, such as a closed widget.
     pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
         let is_background = params.choice("background", &[("true", true), ("false", false)])?;
-        Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })
+        Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.principal() })
     }
 }
 

@@ -48,43 +48,49 @@ impl<'a> Sessions<'a> {
     forward! {
         fn renewed(known: u64) -> BoxFuture<()>;
         fn access() -> Option<&'a Access>;
-        fn attach(who: Principal, session: SessionId, from: Seq, to: Mailbox) -> Reply<Seq>;
+        fn attach(principal: Principal, session: SessionId, from: Seq, to: Mailbox) -> Reply<Seq>;
         fn detach(session: SessionId, to: &Mailbox);
         fn stream_ended(session: SessionId, to: &Mailbox);
-        fn page(who: Principal, session: SessionId, from: Seq, limit: usize) -> Reply<EventPage>;
-        fn summary(who: Principal, session: SessionId) -> Reply<Summary>;
+        fn page(principal: Principal, session: SessionId, from: Seq, limit: usize) -> Reply<EventPage>;
+        fn summary(principal: Principal, session: SessionId) -> Reply<Summary>;
     }
 
     /// See [`SessionRouter::ask`].
-    pub fn ask(&self, who: Principal, session: SessionId, request: ActRequest) -> Reply<Receipt> {
-        self.0.ask(who, session, without_credentials(request))
+    pub fn ask(&self, principal: Principal, session: SessionId, request: ActRequest) -> Reply<Receipt> {
+        self.0.ask(principal, session, without_credentials(request))
     }
 
     /// See [`SessionRouter::submit`].
-    pub fn submit(&self, who: Principal, session: SessionId, request: ActRequest, reply: (Mailbox, u64)) {
-        self.0.submit(who, session, without_credentials(request), reply);
+    pub fn submit(
+        &self,
+        principal: Principal,
+        session: SessionId,
+        request: ActRequest,
+        reply: (Mailbox, u64),
+    ) {
+        self.0.submit(principal, session, without_credentials(request), reply);
     }
 
     /// See [`capacity::ask`].
     pub async fn perform(
         self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         request: ActRequest,
     ) -> Result<Receipt, RequestError> {
-        capacity::ask(&**self.0, who, session, without_credentials(request)).await
+        capacity::ask(&**self.0, principal, session, without_credentials(request)).await
     }
 
     /// See [`capacity::complete`].
     pub fn complete(
         self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         request: ActRequest,
         demand: Demand,
     ) -> Reply<Receipt> {
         let router = Arc::clone(self.0);
-        Box::pin(async move { capacity::complete(&*router, who, session, request, demand).await })
+        Box::pin(async move { capacity::complete(&*router, principal, session, request, demand).await })
     }
 
     /// Starts an unverified conversation from a customer's closed one.

@@ -26,7 +26,7 @@ const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-
 #[derive(Clone, Debug)]
 pub struct Staff {
     /// The caller's identity for the router.
-    pub(super) who: Principal,
+    pub(super) principal: Principal,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,
     /// When the token expires; API keys do not expire.
@@ -43,18 +43,18 @@ impl Staff {
     /// The account or API key.
     #[must_use]
     pub const fn actor(&self) -> &Actor {
-        &self.who.by
+        &self.principal.by
     }
 
     /// The units that the caller belongs to.
     #[must_use]
     pub fn units(&self) -> &[String] {
-        &self.who.units
+        &self.principal.units
     }
 
     /// The signed-in agent and their device. Fails if the caller is an API key.
     pub fn agent(&self) -> Result<(&AgentId, &str), Problem> {
-        match (&self.who.by, &self.device) {
+        match (&self.principal.by, &self.device) {
             (Actor::Staff(agent), Some(device)) => Ok((agent, device)),
             _ => Err(Problem {
                 detail: "This request requires a signed-in agent, not an API key.".into(),
@@ -72,7 +72,7 @@ impl Staff {
     /// The caller's name in the audit log.
     #[must_use]
     pub fn name(&self) -> String {
-        actor_name(&self.who.by)
+        actor_name(&self.principal.by)
     }
 }
 
@@ -120,7 +120,7 @@ fn may_be_behind(token: &str, state: &ApiState) -> bool {
 /// Authenticates a staff token or an API key. The ops listener also calls this function.
 pub fn by_token(token: &str, state: &ApiState) -> Result<Staff, Code> {
     let staff = identify(token, state)?;
-    if let (Actor::Staff(agent), Some(renewal)) = (&staff.who.by, &staff.renewal)
+    if let (Actor::Staff(agent), Some(renewal)) = (&staff.principal.by, &staff.renewal)
         && state.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
     {
         return Err(Code::PasswordChangeRequired);
@@ -134,10 +134,10 @@ fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
         let center = state.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
         let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
-        let who = holder.who(state).ok_or(Code::TokenInvalid)?;
-        let grant = Grant::new(holder, &who, None);
+        let principal = holder.principal(state).ok_or(Code::TokenInvalid)?;
+        let grant = Grant::new(holder, &principal, None);
         return Ok(Staff {
-            who,
+            principal,
             device: None,
             expires: None,
             renewal: None,
@@ -151,10 +151,10 @@ fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
     };
     let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
     let holder = Holder::Agent { agent, device: device.clone(), renewal };
-    let who = holder.who(state).ok_or(Code::TokenExpired)?;
-    let grant = Grant::new(holder, &who, Some(expires)).bound_to_team_reading(state);
+    let principal = holder.principal(state).ok_or(Code::TokenExpired)?;
+    let grant = Grant::new(holder, &principal, Some(expires)).bound_to_team_reading(state);
     Ok(Staff {
-        who,
+        principal,
         device: Some(device),
         expires: Some(expires),
         renewal: Some(renewal),

@@ -28,7 +28,7 @@ use crate::http::{Params, paging, wants_stream};
 /// A caller who reads a session's events.
 #[derive(Clone, Debug)]
 pub struct Reader {
-    pub who: Principal,
+    pub principal: Principal,
     pub session: SessionId,
     /// When the reader's token expires.
     pub until: Option<Time>,
@@ -91,10 +91,10 @@ async fn poll(
     limit: usize,
     wait: u64,
 ) -> Result<EventPage, Problem> {
-    let mut page = client_page(state, reader.who.clone(), reader.session, from, limit).await?;
+    let mut page = client_page(state, reader.principal.clone(), reader.session, from, limit).await?;
     // The widget continues from its last event instead of `next`, so it would never get past an empty page.
     while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
-        page = client_page(state, reader.who.clone(), reader.session, page.next, limit).await?;
+        page = client_page(state, reader.principal.clone(), reader.session, page.next, limit).await?;
     }
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);
@@ -102,7 +102,7 @@ async fn poll(
     let runtime = &*state.runtime;
     // A client that polls a draining node has ignored `resume`, and would only poll again at once.
     let ends_on_drain = !state.streams.requests.is_draining();
-    let mut follower = Follower::new(state.clone(), reader.who.clone(), reader.session, page.next);
+    let mut follower = Follower::new(state.clone(), reader.principal.clone(), reader.session, page.next);
     let mut events = tokio::select! {
         events = next_events(&mut follower) => events?,
         () = expiry(state, reader.until) => return Err(Code::TokenExpired.into()),
@@ -139,7 +139,7 @@ fn sse(
     from: Seq,
     max_duration: Option<Duration>,
 ) -> Response {
-    let follower = Follower::new(Arc::clone(&state), reader.who, reader.session, from);
+    let follower = Follower::new(Arc::clone(&state), reader.principal, reader.session, from);
     let turn = Some(state.runtime.random());
     let deadline =
         max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| state.runtime.sleep(wait));

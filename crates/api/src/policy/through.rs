@@ -40,7 +40,7 @@ pub struct RelatedAccess {
     /// The caller's own units.
     pub units: Vec<String>,
     /// The identity for reading the contact's conversations.
-    pub who: Principal,
+    pub principal: Principal,
 }
 
 /// The session that the `through` parameter names.
@@ -63,31 +63,32 @@ pub(super) async fn access_through(
     let attribute = identifying_attribute(&center, &head);
     let contact = contact_id_of(router, session).await?;
     let thread = head.thread.unwrap_or(session);
-    let units = caller.who.units.clone();
+    let units = caller.principal.units.clone();
     Ok(Some(RelatedAccess {
         session,
         thread,
         attribute,
         contact,
         units,
-        who: history_reader(&center, caller),
+        principal: history_reader(&center, caller),
     }))
 }
 
 /// An identity that has no role. It belongs to every unit whose contact history the caller may read.
 fn history_reader(center: &Center, caller: &Staff) -> Principal {
-    let units = readable_units(center, &caller.who.units);
+    let units = readable_units(center, &caller.principal.units);
     Principal::in_units(Actor::Integration("through".into()), units)
 }
 
 /// Returns a conversation's summary. Fails unless the caller may pass that conversation as `through`.
 pub async fn held_summary(state: &ApiState, caller: &Staff, session: SessionId) -> Result<Summary, Problem> {
-    let (summary, who) = own_summary(state, caller, session).await?;
+    let (summary, principal) = own_summary(state, caller, session).await?;
     if summary.head.state == RecordState::Closed {
         return Err(Code::SessionStopped.into());
     }
-    let rights = Rights::new(&state.center(), &who);
-    let is_held = !rights.unit_wide(Permission::ReadHistory) && is_routed_to(state, &who, &summary).await?;
+    let rights = Rights::new(&state.center(), &principal);
+    let is_held =
+        !rights.unit_wide(Permission::ReadHistory) && is_routed_to(state, &principal, &summary).await?;
     if !rights.covers(Permission::ReadHistory, &summary.head.unit, is_held) {
         let detail = "`through` must name a conversation that was routed to you and that you still hold.";
         return Err(Problem::field(Code::NotAllowed, "through", detail));
@@ -96,16 +97,20 @@ pub async fn held_summary(state: &ApiState, caller: &Staff, session: SessionId) 
 }
 
 /// Whether `through=session` still grants access to the agent.
-pub async fn still_holds(state: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
-    let summary = state.router.summary(who.clone(), session).await?;
-    Ok(summary.head.state != RecordState::Closed && is_routed_to(state, who, &summary).await?)
+pub async fn still_holds(
+    state: &ApiState,
+    principal: &Principal,
+    session: SessionId,
+) -> Result<bool, Problem> {
+    let summary = state.router.summary(principal.clone(), session).await?;
+    Ok(summary.head.state != RecordState::Closed && is_routed_to(state, principal, &summary).await?)
 }
 
 /// Whether the conversation was routed to the agent. The agent must hold the conversation, have an offer for
 /// it, or be its assignee. Returns `false` if the agent started the thread and the customer has not replied
 /// yet. Without that exception, an agent could read any customer's history by writing to that customer.
-async fn is_routed_to(state: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
-    let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
+async fn is_routed_to(state: &ApiState, principal: &Principal, summary: &Summary) -> Result<bool, Problem> {
+    let (Actor::Staff(agent), session) = (&principal.by, summary.head.id) else { return Ok(false) };
     let status = state.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
     // Check the session's parties too, because a transfer reaches the agent's journal slightly after it
     // reaches the session.
@@ -131,25 +136,25 @@ pub(super) async fn related_summary(
     session: SessionId,
 ) -> Result<Option<(Summary, Principal)>, Problem> {
     if let Some(access) = access_through(state, router, caller, through).await? {
-        let summary = state.router.summary(access.who.clone(), session).await?;
+        let summary = state.router.summary(access.principal.clone(), session).await?;
         let is_covered = access.covers(router, &summary.head).await?;
-        return if is_covered { Ok(Some((summary, access.who))) } else { Err(Code::NoSession.into()) };
+        return if is_covered { Ok(Some((summary, access.principal))) } else { Err(Code::NoSession.into()) };
     }
     if let Some(listed) = super::follow_ups::listed_summary(state, router, caller, session).await? {
         return Ok(Some(listed));
     }
     // A unit's `reads` setting lists other units. The unit's supervisors may read any conversation that
     // belongs to a listed unit and is linked to a contact.
-    let who = history_reader(&state.center(), caller);
-    let own = &caller.who.units;
-    let rights = Rights::new(&state.center(), &caller.who);
-    if !rights.unit_wide(Permission::ReadHistory) || who.units.iter().all(|unit| own.contains(unit)) {
+    let principal = history_reader(&state.center(), caller);
+    let own = &caller.principal.units;
+    let rights = Rights::new(&state.center(), &caller.principal);
+    if !rights.unit_wide(Permission::ReadHistory) || principal.units.iter().all(|unit| own.contains(unit)) {
         return Ok(None);
     }
-    let summary = state.router.summary(who.clone(), session).await?;
+    let summary = state.router.summary(principal.clone(), session).await?;
     let is_shared = !own.contains(&summary.head.unit)
         && router.contacts().link(session).await.map_err(unavailable)?.is_some();
-    Ok(is_shared.then_some((summary, who)))
+    Ok(is_shared.then_some((summary, principal)))
 }
 
 impl RelatedAccess {
@@ -176,6 +181,7 @@ impl RelatedAccess {
         let other = contact_id_of(router, head.id).await?;
         // Different contacts are different people, even if their conversations share an attribute.
         let are_linked = self.linked_contact().is_some() && other != ContactId::from(head.id);
-        Ok((other == self.contact && self.who.units.contains(&head.unit)) || (has_attribute && !are_linked))
+        Ok((other == self.contact && self.principal.units.contains(&head.unit))
+            || (has_attribute && !are_linked))
     }
 }

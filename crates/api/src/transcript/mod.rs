@@ -54,7 +54,7 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 /// rejection gets a proper error response. A later failure aborts the body, so clients can tell that the
 /// transcript is incomplete.
 pub async fn answer(state: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
-    let first = client_page(&state, reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
+    let first = client_page(&state, reader.principal.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
     let first_charge = unread::charge(paging::page_bytes(&first));
     let edits = unread::charge(0);
@@ -86,7 +86,7 @@ async fn amendments(
     charge.add(amendments.bytes());
     let mut next = first.more.then_some(first.next);
     while let Some(from) = next {
-        let page = state.sessions().page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
+        let page = state.sessions().page(reader.principal.clone(), reader.session, from, PAGE_EVENTS).await?;
         charge.release(amendments.bytes());
         page.events.iter().for_each(|event| amendments.collect(event));
         charge.add(amendments.bytes());
@@ -115,7 +115,7 @@ struct Pages {
 async fn later_page(state: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
     let mut retries = 0;
     loop {
-        match client_page(state, reader.who.clone(), reader.session, from, PAGE_EVENTS).await {
+        match client_page(state, reader.principal.clone(), reader.session, from, PAGE_EVENTS).await {
             Err(RequestError::Unknown | RequestError::Busy { .. }) if retries < PAGE_RETRIES => retries += 1,
             result => return result,
         }

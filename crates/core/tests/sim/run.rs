@@ -171,8 +171,8 @@ impl Simulation {
                 talking.fetch_sub(1, Ordering::Relaxed);
             });
         }
-        for who in AGENTS {
-            self.ground.spawn(agent::live(self.ground.person(), who));
+        for principal in AGENTS {
+            self.ground.spawn(agent::live(self.ground.person(), principal));
         }
     }
 

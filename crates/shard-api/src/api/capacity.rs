@@ -22,16 +22,16 @@ use super::{Principal, Receipt, RequestError, SessionRouter};
 /// The rejection of the session or of the agent's journal, or an unknown outcome.
 pub async fn ask(
     router: &dyn SessionRouter,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     request: ActRequest,
 ) -> Result<Receipt, RequestError> {
     if !request.act.may_need_capacity() {
-        return router.ask(who, session, request).await;
+        return router.ask(principal, session, request).await;
     }
-    match router.ask(who.clone(), session, request.clone()).await {
+    match router.ask(principal.clone(), session, request.clone()).await {
         Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) => {
-            Box::pin(complete(router, who, session, request, *demand)).await
+            Box::pin(complete(router, principal, session, request, *demand)).await
         }
         result => result,
     }
@@ -43,7 +43,7 @@ pub async fn ask(
 /// As for [`ask`].
 pub async fn complete(
     router: &dyn SessionRouter,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     request: ActRequest,
     demand: Demand,
@@ -58,5 +58,7 @@ pub async fn complete(
         let (id, deadline) = router.reserve_pull(agent, pull).await?;
         Some(PullReservation { id, deadline })
     };
-    router.ask(who, session, ActRequest { act: request.act.with_capacity(reservation), ..request }).await
+    router
+        .ask(principal, session, ActRequest { act: request.act.with_capacity(reservation), ..request })
+        .await
 }

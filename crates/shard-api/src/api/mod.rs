@@ -295,11 +295,11 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Performs an act and waits until it is published.
     fn ask(
         &self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
-        ask: ActRequest,
+        request: ActRequest,
     ) -> BoxFuture<Result<Receipt, RequestError>> {
-        let sent = self.send(Request::Change { who, session, ask });
+        let sent = self.send(Request::Change { principal, session, request });
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
@@ -319,7 +319,7 @@ pub trait SessionRouter: Send + Sync + 'static {
 
     /// Performs an act without waiting. `reply` is a pair: the mailbox that receives the result, and a tag
     /// that identifies the result there. The results for one session arrive in the order of the requests.
-    fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
+    fn submit(&self, principal: Principal, session: SessionId, request: ActRequest, reply: (Mailbox, u64));
 
     /// Streams the published events after `from` to the mailbox until the connection closes. The reader's
     /// party counts as connected for as long as the stream lasts.
@@ -329,7 +329,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// [`SessionRouter::page`] and attach again.
     fn attach(
         &self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         from: Seq,
         to: Mailbox,
@@ -344,18 +344,18 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Reads up to `limit` events after `from`. The session may be open or archived.
     fn page(
         &self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         from: Seq,
         limit: usize,
     ) -> BoxFuture<Result<EventPage, RequestError>> {
-        let sent = self.send(Request::Page { who, session, from, limit });
+        let sent = self.send(Request::Page { principal, session, from, limit });
         Box::pin(async move { sent.await?.into_page() })
     }
 
     /// The state of a session.
-    fn summary(&self, who: Principal, session: SessionId) -> BoxFuture<Result<Summary, RequestError>> {
-        let sent = self.send(Request::Summary { who, session });
+    fn summary(&self, principal: Principal, session: SessionId) -> BoxFuture<Result<Summary, RequestError>> {
+        let sent = self.send(Request::Summary { principal, session });
         let position = self.send(Request::QueuePosition { session });
         Box::pin(async move {
             let (summary, position) = join(sent, position).await;
@@ -415,7 +415,11 @@ pub trait StaffRouter:
     }
 
     /// Lists the records of the caller's units, including the records of open conversations.
-    fn records(&self, who: Principal, query: RecordQuery) -> BoxFuture<Result<RecordPage, RequestError>>;
+    fn records(
+        &self,
+        principal: Principal,
+        query: RecordQuery,
+    ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
     /// Reads contacts from the store. The caller must check access rights.
     fn contacts(&self) -> ContactReader;

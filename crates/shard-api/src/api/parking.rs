@@ -115,7 +115,7 @@ pub trait ParkingLists {
     /// A page of at most 50 records in few consecutive reads. It may be short although another follows.
     fn short_record_page(
         &self,
-        who: Principal,
+        principal: Principal,
         query: RecordQuery,
     ) -> BoxFuture<Result<RecordPage, RequestError>>;
 

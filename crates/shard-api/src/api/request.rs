@@ -28,20 +28,20 @@ pub enum Request {
     #[peer(1)]
     Change {
         #[peer(2)] session: SessionId,
-        #[peer(3, put = put_caller)] who: Principal,
-        #[peer(4)] ask: ActRequest,
+        #[peer(3, put = put_caller)] principal: Principal,
+        #[peer(4)] request: ActRequest,
     },
     /// Up to `limit` events after `from`, of an open or archived session.
     #[peer(2)]
     Page {
         #[peer(2)] session: SessionId,
-        #[peer(3, put = put_caller)] who: Principal,
+        #[peer(3, put = put_caller)] principal: Principal,
         #[peer(6)] from: Seq,
         #[peer(7)] limit: usize,
     },
     /// The state of a session, without its queue position.
     #[peer(3)]
-    Summary { #[peer(2)] session: SessionId, #[peer(3, put = put_caller)] who: Principal },
+    Summary { #[peer(2)] session: SessionId, #[peer(3, put = put_caller)] principal: Principal },
     /// An agent's act; the response is sent when it is published.
     #[peer(4)]
     ChangeAgent { #[peer(8)] agent: AgentId, #[peer(9)] id: MessageId, #[peer(10)] act: AgentAct },
@@ -91,8 +91,8 @@ pub enum Request {
 }
 
 /// Also writes the unused field 5, which is part of the frozen encoding.
-fn put_caller(who: &Principal, row: &mut Writer<'_, Peer>, key: u64) {
-    row.put(key, who);
+fn put_caller(principal: &Principal, row: &mut Writer<'_, Peer>, key: u64) {
+    row.put(key, principal);
     row.u64(5, 0);
 }
 

@@ -22,7 +22,7 @@ use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 
 /// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
 pub struct Wanted<'a> {
-    pub ask: &'a ActRequest,
+    pub request: &'a ActRequest,
     /// The values that `Event::by` can have in the sender's events. For example, an agent's event names
     /// either the agent's staff id or one of the agent's party ids in this session.
     pub authors: &'a [Actor],
@@ -32,11 +32,11 @@ impl Wanted<'_> {
     /// Returns the decoded event if the request produced that event.
     fn of(&self, seq: Seq, body: &[u8]) -> Result<Option<Arc<Event>>, ReadError> {
         // Most events do not contain the request's message id, and a byte search is cheaper than decoding.
-        if !self.ask.ids().any(|id| contains(body, id.0.as_bytes())) {
+        if !self.request.ids().any(|id| contains(body, id.0.as_bytes())) {
             return Ok(None);
         }
         let found = event(seq, body)?;
-        Ok((self.ask.is_of(&found) && self.authors.contains(&found.by)).then_some(found))
+        Ok((self.request.is_of(&found) && self.authors.contains(&found.by)).then_some(found))
     }
 }
 

@@ -38,7 +38,7 @@ pub struct RecordLists {
 
 impl RecordLists {
     /// Reads the page that a query asks for.
-    pub async fn page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
+    pub async fn page(&self, principal: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
         let list = self.list(query).await?;
         let mut walk = Walk::begin(query, self.runtime.now());
         let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
@@ -65,7 +65,7 @@ impl RecordLists {
             };
             entries.retain(|entry| !excluded.contains(&entry.id));
             for round in entries.chunks(CONCURRENT_HEADS) {
-                if let Some(last) = self.fill((&mut page, limit), round, (who, query)).await? {
+                if let Some(last) = self.fill((&mut page, limit), round, (principal, query)).await? {
                     page.cursor = Some(cursor(last.month, &last.next_key()));
                     return Ok(page);
                 }
@@ -81,13 +81,14 @@ impl RecordLists {
         &self,
         (page, limit): (&mut RecordPage, usize),
         entries: &'a [Entry],
-        (who, query): (&Principal, &RecordQuery),
+        (principal, query): (&Principal, &RecordQuery),
     ) -> Result<Option<&'a Entry>, ReadError> {
         let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head(entry.id)).collect();
         let mut heads = stream::iter(reads).buffered(CONCURRENT_HEADS);
         for entry in entries {
             let head = heads.try_next().await?.flatten();
-            page.heads.extend(head.filter(|head| matches(query, who, head)).map(|head| (entry.id, head)));
+            page.heads
+                .extend(head.filter(|head| matches(query, principal, head)).map(|head| (entry.id, head)));
             if page.heads.len() >= limit {
                 return Ok(Some(entry));
             }
@@ -97,7 +98,11 @@ impl RecordLists {
 
     /// Like [`Self::page`], but reads the list only once and the heads in at most two rounds, even if the
     /// page is then not full.
-    pub async fn short_page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
+    pub async fn short_page(
+        &self,
+        principal: &Principal,
+        query: &RecordQuery,
+    ) -> Result<RecordPage, ReadError> {
         let list = self.list(query).await?;
         let mut walk = Walk::begin(query, self.runtime.now());
         let limit = query.limit.clamp(1, limits::RECORDS_PAGE / ENTRIES_PER_RECORD);
@@ -108,8 +113,9 @@ impl RecordLists {
             let reads: Vec<_> = round.iter().map(|entry| self.contacts.head(entry.id)).collect();
             for head in try_join_all(reads).await? {
                 if page.heads.len() < limit {
-                    page.heads
-                        .extend(head.filter(|head| matches(query, who, head)).map(|head| (head.id, head)));
+                    page.heads.extend(
+                        head.filter(|head| matches(query, principal, head)).map(|head| (head.id, head)),
+                    );
                     examined += 1;
                 }
             }

@@ -116,8 +116,8 @@ pub fn month(at: Time) -> String {
 
 /// Whether the caller may list the record, and the record passes the query's filters.
 #[must_use]
-pub fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
-    let in_unit = matches!(who.by, Actor::System) || who.units.contains(&head.unit);
+pub fn matches(query: &RecordQuery, principal: &Principal, head: &Head) -> bool {
+    let in_unit = matches!(principal.by, Actor::System) || principal.units.contains(&head.unit);
     in_unit
         && query.from.is_none_or(|from| head.started >= from)
         && query.to.is_none_or(|to| head.started < to)

@@ -200,14 +200,18 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             self.hasher.hash("continue", &[&closed.0, &first.key.0, first.text.as_bytes()]).to_be_bytes(),
         );
         let act = Act::Create { init: Box::new(init), customer: Some(nick), text: Some(first.text) };
-        let ask = ActRequest { by: by.clone(), id: MessageId(email::CONTINUE_ID.into()), after: None, act };
-        let receipt =
-            (self.send)(Request::Change { who: Principal::of(by), session, ask }).await?.into_receipt()?;
+        let request =
+            ActRequest { by: by.clone(), id: MessageId(email::CONTINUE_ID.into()), after: None, act };
+        let receipt = (self.send)(Request::Change { principal: Principal::of(by), session, request })
+            .await?
+            .into_receipt()?;
         Ok(Response::Reopened { session, receipt })
     }
 
     async fn summary(&self, session: SessionId) -> Result<Summary, RequestError> {
-        (self.send)(Request::Summary { who: Principal::of(Actor::System), session }).await?.into_summary()
+        (self.send)(Request::Summary { principal: Principal::of(Actor::System), session })
+            .await?
+            .into_summary()
     }
 
     /// The party's last nickname, if it may continue this conversation. A customer who was invited later must
@@ -216,9 +220,9 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         let mut customer = None;
         let mut from = Seq(0);
         loop {
-            let who = Principal::of(Actor::System);
+            let principal = Principal::of(Actor::System);
             let limit = limits::PAGE_EVENTS;
-            let page = (self.send)(Request::Page { who, session, from, limit }).await?.into_page()?;
+            let page = (self.send)(Request::Page { principal, session, from, limit }).await?.into_page()?;
             page.events.iter().for_each(|event| observe(&mut customer, event));
             if !page.more {
                 break;
@@ -253,8 +257,8 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             has_excerpt: false,
         };
         let act = Act::Create { init: Box::new(init), customer: Some(nick), text: None };
-        let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
-        (self.send)(Request::Change { who: Principal::of(by), session, ask }).await?.into_receipt()
+        let request = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
+        (self.send)(Request::Change { principal: Principal::of(by), session, request }).await?.into_receipt()
     }
 }
 

@@ -22,7 +22,7 @@ pub use error::PeerError;
 pub use feed::{Feed, OwnerTable};
 pub use feed::{decode_rotated_keys, encode_rotated_keys};
 pub use note::PeerNote;
-pub use stream::{Down, Open, Up};
+pub use stream::{FromOwner, Open, ToOwner};
 
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Peer};
@@ -54,7 +54,7 @@ macro_rules! head_only {
     )+};
 }
 
-head_only!(Request, Open, Up, PeerNote);
+head_only!(Request, Open, ToOwner, PeerNote);
 
 impl SessionFilter {
     /// Encodes a [`Request::Overview`] with this filter.

@@ -15,7 +15,7 @@ use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError, Writer};
 use crate::api::{Delivery, Original, Principal, Receipt, RequestError};
 
-/// The kinds of [`Down`] whose content is a body.
+/// The kinds of [`FromOwner`] whose content is a body.
 const EVENT: u64 = 3;
 const AGENT_EVENT: u64 = 6;
 
@@ -25,7 +25,7 @@ const AGENT_EVENT: u64 = 6;
 #[peer(tag = 1)]
 pub enum Open {
     #[peer(1)]
-    Session { #[peer(2)] session: SessionId, #[peer(3)] who: Principal },
+    Session { #[peer(2)] session: SessionId, #[peer(3)] principal: Principal },
     /// A stream of an agent's journal. The device counts as connected while it is open.
     #[peer(2)]
     Agent { #[peer(5)] agent: AgentId, #[peer(6)] device: String },
@@ -36,10 +36,10 @@ pub enum Open {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 #[peer(tag = 1)]
 #[expect(clippy::large_enum_variant, reason = "nearly every message is a `Submit`")]
-pub enum Up {
+pub enum ToOwner {
     /// [`crate::api::SessionRouter::submit`], as the principal that opened the stream.
     #[peer(1)]
-    Submit { #[peer(7)] tag: u64, #[peer(8)] ask: ActRequest },
+    Submit { #[peer(7)] tag: u64, #[peer(8)] request: ActRequest },
     /// [`crate::api::SessionRouter::detach`].
     #[peer(2)]
     Detach,
@@ -52,13 +52,13 @@ pub enum Up {
 #[rustfmt::skip]
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 #[peer(tag = 1)]
-pub enum Down {
+pub enum FromOwner {
     /// The attach succeeded, and this is the last published event; 0 on an agent's stream.
     #[peer(1)]
     Attached(#[peer(2)] Seq),
     #[peer(2)]
     Answer { #[peer(3)] tag: u64, #[peer(flatten)] #[show] result: Result<Receipt, PeerError> },
-    /// An event that [`Down::event`] encoded, so that all streams share its bytes.
+    /// An event that [`FromOwner::event`] encoded, so that all streams share its bytes.
     #[peer(3, skip)]
     Event(Bytes),
     #[peer(4)]
@@ -75,7 +75,7 @@ pub enum Down {
     /// The attach was rejected.
     #[peer(7)]
     Rejected(#[peer(5)] #[show] PeerError),
-    /// This node is the owner and accepts [`Up`] messages.
+    /// This node is the owner and accepts [`ToOwner`] messages.
     #[peer(8)]
     Opened,
     #[peer(9)]
@@ -86,7 +86,7 @@ pub enum Down {
     Alert(#[peer(180)] Box<WorkbinAlert>),
 }
 
-impl Down {
+impl FromOwner {
     /// Encodes an event once for all streams.
     #[must_use]
     pub fn event(event: &Event) -> Self {
@@ -139,7 +139,7 @@ impl Down {
     }
 }
 
-impl From<Delivery> for Down {
+impl From<Delivery> for FromOwner {
     fn from(delivery: Delivery) -> Self {
         match delivery {
             Delivery::Answer { tag, result } => {

@@ -97,27 +97,33 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         self.search.send(request)
     }
 
-    fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
+    fn submit(
+        &self,
+        principal: Principal,
+        session: SessionId,
+        request: ActRequest,
+        (mailbox, tag): (Mailbox, u64),
+    ) {
         // Typing indicators bypass the ordered stream, because a delayed or resent indicator is useless.
-        if matches!(ask.act, Act::Typing { .. }) {
-            let typed = self.ask(who, session, ask);
+        if matches!(request.act, Act::Typing { .. }) {
+            let typed = self.ask(principal, session, request);
             let sent = async move { mailbox.put(Delivery::Answer { tag, result: typed.await }) };
             self.search.runtime.spawn(Box::pin(async move {
                 sent.await;
             }));
             return;
         }
-        self.streams.get(&who, Target::Session(session), &mailbox).submit(ask, tag);
+        self.streams.get(&principal, Target::Session(session), &mailbox).submit(request, tag);
     }
 
     fn attach(
         &self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         from: Seq,
         to: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>> {
-        self.streams.get(&who, Target::Session(session), &to).attach(from)
+        self.streams.get(&principal, Target::Session(session), &to).attach(from)
     }
 
     fn detach(&self, session: SessionId, to: &Mailbox) {
@@ -149,8 +155,8 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         device: String,
         to: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>> {
-        let who = Principal::of(holdfast_conversation::session::event::Actor::System);
-        let attached = self.streams.get(&who, Target::Agent(agent, device), &to).attach(Seq(0));
+        let principal = Principal::of(holdfast_conversation::session::event::Actor::System);
+        let attached = self.streams.get(&principal, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }
 

@@ -22,7 +22,7 @@ pub struct StreamFrame {
     pub token: u128,
     /// The frame's sequence number. Numbers are consecutive and start at 0.
     pub number: u64,
-    /// A [`holdfast_shard_api::wire::Up`].
+    /// A [`holdfast_shard_api::wire::ToOwner`].
     pub up: Bytes,
 }
 

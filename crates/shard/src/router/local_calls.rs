@@ -49,15 +49,19 @@ impl LocalCalls {
     /// Sends a request to the local worker or matchmaker.
     pub fn send(&self, request: Request) -> Called<Response> {
         match request {
-            Request::Change { who, session, ask } => {
-                self.session(session, Response::Receipt, |reply| ToSession::Act(who, ask, Reply::Once(reply)))
+            Request::Change { principal, session, request: act_request } => {
+                self.session(session, Response::Receipt, |reply| {
+                    ToSession::Act(principal, act_request, Reply::Once(reply))
+                })
             }
-            Request::Page { who, session, from, limit } => self.session(session, Response::Page, |reply| {
-                ToSession::Query(who, Query::Page { from, limit, reply })
-            }),
-            Request::Summary { who, session } => {
+            Request::Page { principal, session, from, limit } => {
+                self.session(session, Response::Page, |reply| {
+                    ToSession::Query(principal, Query::Page { from, limit, reply })
+                })
+            }
+            Request::Summary { principal, session } => {
                 let boxed = |summary| Response::Summary(Box::new(summary));
-                self.session(session, boxed, |reply| ToSession::Query(who, Query::Summary(reply)))
+                self.session(session, boxed, |reply| ToSession::Query(principal, Query::Summary(reply)))
             }
             Request::QueuePosition { session } => {
                 let wrap = |it: Option<Estimate>| {
@@ -115,19 +119,20 @@ impl LocalCalls {
     /// The request was not enqueued. The reply sink then receives nothing.
     pub fn submit(
         &self,
-        (who, session): (Principal, SessionId),
-        ask: ActRequest,
+        (principal, session): (Principal, SessionId),
+        request: ActRequest,
         (to, tag): (Arc<dyn ReplySink>, u64),
     ) -> Result<(), Missed> {
         let reply = Reply::Sink(PendingReply::new(to, tag));
-        let (missed, unsent) = match self.local_shards.session(session, ToSession::Act(who, ask, reply)) {
-            Ok(()) => return Ok(()),
-            Err(Unsent::Full(unsent)) => {
-                holdfast_store::metrics::shed("shard_queue");
-                (Missed::Rejected(busy()), unsent)
-            }
-            Err(Unsent::NotHere(unsent)) => (Missed::NotOwner, unsent),
-        };
+        let (missed, unsent) =
+            match self.local_shards.session(session, ToSession::Act(principal, request, reply)) {
+                Ok(()) => return Ok(()),
+                Err(Unsent::Full(unsent)) => {
+                    holdfast_store::metrics::shed("shard_queue");
+                    (Missed::Rejected(busy()), unsent)
+                }
+                Err(Unsent::NotHere(unsent)) => (Missed::NotOwner, unsent),
+            };
         if let ToSession::Act(_, _, Reply::Sink(waiter)) = unsent {
             waiter.forget();
         }
@@ -135,8 +140,12 @@ impl LocalCalls {
     }
 
     /// Subscribes a connection to a session.
-    pub fn attach(&self, who: Principal, session: SessionId, from: Seq, to: Mailbox) -> Called<Seq> {
-        self.session(session, |seq| seq, |reply| ToSession::Query(who, Query::Attach { from, to, reply }))
+    pub fn attach(&self, principal: Principal, session: SessionId, from: Seq, to: Mailbox) -> Called<Seq> {
+        self.session(
+            session,
+            |seq| seq,
+            |reply| ToSession::Query(principal, Query::Attach { from, to, reply }),
+        )
     }
 
     /// Ends a subscription. If the worker's queue is full, the `Detach` message is dropped. The worker then

@@ -18,7 +18,7 @@ use holdfast_shard_api::api::overview::SessionFilter;
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Receipt, RequestError};
-use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
+use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::rows::FenceKey;
@@ -364,7 +364,7 @@ impl StreamServer<'_> {
     async fn serve(&self, mut ups: mpsc::Receiver<(u64, Bytes)>, mut inbox: mpsc::Receiver<Delivery>) {
         let mut order = FrameOrder::default();
         let mut attaching = None;
-        let mut going = self.send_down(&Down::Opened).await;
+        let mut going = self.send_down(&FromOwner::Opened).await;
         while going.is_ok() && !self.mailbox.overflowed() {
             let turn = {
                 let up = Box::pin(ups.recv());
@@ -405,7 +405,7 @@ impl StreamServer<'_> {
         self.send_down(&self.serve.rights.delivery(delivery).into()).await
     }
 
-    async fn send_down(&self, down: &Down) -> Result<(), Over> {
+    async fn send_down(&self, down: &FromOwner) -> Result<(), Over> {
         self.down.send(down.encode()).await.map_err(|_| Over)
     }
 
@@ -419,8 +419,8 @@ impl StreamServer<'_> {
         order.early.insert(place, up);
         while let Some(up) = order.early.remove(&order.next) {
             order.next += 1;
-            match Up::decode(&up).map_err(|_| Over)? {
-                Up::Attach { from } => {
+            match ToOwner::decode(&up).map_err(|_| Over)? {
+                ToOwner::Attach { from } => {
                     // A mailbox has only one subscription, so finish the previous attach request first.
                     if let Some(before) = attaching.take() {
                         self.attached(before.await).await?;
@@ -439,7 +439,7 @@ impl StreamServer<'_> {
         let local = &self.serve.search.local;
         let mailbox = self.mailbox.clone();
         match &self.open {
-            Open::Session { who, session } => local.attach(who.clone(), *session, from, mailbox),
+            Open::Session { principal, session } => local.attach(principal.clone(), *session, from, mailbox),
             Open::Agent { agent, device } => {
                 let attached = local.attach_agent(agent, device.clone(), mailbox);
                 Box::pin(async move { attached.await.map(|()| Seq(0)) })
@@ -447,31 +447,36 @@ impl StreamServer<'_> {
         }
     }
 
-    async fn take(&self, up: Up) -> Result<(), Over> {
+    async fn take(&self, up: ToOwner) -> Result<(), Over> {
         match (up, &self.open) {
-            (Up::Submit { tag, ask }, Open::Session { who, session }) => {
-                if let Err(denied) = self.serve.rights.ask(who, &ask) {
+            (ToOwner::Submit { tag, request }, Open::Session { principal, session }) => {
+                if let Err(denied) = self.serve.rights.ask(principal, &request) {
                     self.serve.log_denied(self.from, denied);
                     let rejected = PeerError::Rejected(Rejection::NotAllowed.into());
-                    return self.send_down(&Down::Answer { tag, result: Err(rejected) }).await;
+                    return self.send_down(&FromOwner::Answer { tag, result: Err(rejected) }).await;
                 }
                 let to = (self.replies.clone() as Arc<dyn ReplySink>, tag);
-                match self.serve.search.local.submit((who.clone(), *session), ask, to) {
+                match self.serve.search.local.submit((principal.clone(), *session), request, to) {
                     Ok(()) => Ok(()),
                     Err(Missed::Rejected(error)) => {
-                        self.send_down(&Down::Answer { tag, result: Err(PeerError::Rejected(error)) }).await
+                        self.send_down(&FromOwner::Answer { tag, result: Err(PeerError::Rejected(error)) })
+                            .await
                     }
                     Err(Missed::NotOwner) => Err(Over),
                 }
             }
-            (Up::Submit { .. }, Open::Agent { .. }) | (Up::Detach | Up::Attach { .. }, _) => Err(Over),
+            (ToOwner::Submit { .. }, Open::Agent { .. }) | (ToOwner::Detach | ToOwner::Attach { .. }, _) => {
+                Err(Over)
+            }
         }
     }
 
     async fn attached(&self, result: Result<Seq, Missed>) -> Result<(), Over> {
         match result {
-            Ok(seq) => self.send_down(&Down::Attached(seq)).await,
-            Err(Missed::Rejected(error)) => self.send_down(&Down::Rejected(PeerError::Rejected(error))).await,
+            Ok(seq) => self.send_down(&FromOwner::Attached(seq)).await,
+            Err(Missed::Rejected(error)) => {
+                self.send_down(&FromOwner::Rejected(PeerError::Rejected(error))).await
+            }
             Err(Missed::NotOwner) => Err(Over),
         }
     }

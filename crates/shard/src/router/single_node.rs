@@ -78,9 +78,15 @@ impl SessionRouter for SingleNodeRouter {
         self.answer(self.local.send(request))
     }
 
-    fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
-        let ask = ToSession::Act(who, ask, Reply::Mail(mailbox, tag));
-        match self.services.local_shards.session(session, ask) {
+    fn submit(
+        &self,
+        principal: Principal,
+        session: SessionId,
+        request: ActRequest,
+        (mailbox, tag): (Mailbox, u64),
+    ) {
+        let request = ToSession::Act(principal, request, Reply::Mail(mailbox, tag));
+        match self.services.local_shards.session(session, request) {
             Ok(()) => {}
             Err(Unsent::Full(ToSession::Act(_, _, reply))) => {
                 holdfast_store::metrics::shed("shard_queue");
@@ -94,12 +100,12 @@ impl SessionRouter for SingleNodeRouter {
 
     fn attach(
         &self,
-        who: Principal,
+        principal: Principal,
         session: SessionId,
         from: Seq,
         to: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>> {
-        self.answer(self.local.attach(who, session, from, to))
+        self.answer(self.local.attach(principal, session, from, to))
     }
 
     fn detach(&self, session: SessionId, to: &Mailbox) {

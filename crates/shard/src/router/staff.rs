@@ -108,8 +108,12 @@ for_node_routers!(impl StaffRouter for Router {
         self.detach_device(agent, to);
     }
 
-    fn records(&self, who: Principal, query: RecordQuery) -> BoxFuture<Result<RecordPage, RequestError>> {
-        self.services().records(who, query)
+    fn records(
+        &self,
+        principal: Principal,
+        query: RecordQuery,
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
+        self.services().records(principal, query)
     }
 
     fn contacts(&self) -> ContactReader {
@@ -284,11 +288,13 @@ for_node_routers!(impl ParkingLists for Router {
 
     fn short_record_page(
         &self,
-        who: Principal,
+        principal: Principal,
         query: RecordQuery,
     ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let lists = self.services().record_lists(&query);
-        Box::pin(async move { lists?.short_page(&who, &query).await.map_err(|_| RequestError::Unknown) })
+        Box::pin(async move {
+            lists?.short_page(&principal, &query).await.map_err(|_| RequestError::Unknown)
+        })
     }
 
     fn live_sessions(&self, filter: SessionFilter) -> BoxFuture<Overview> {

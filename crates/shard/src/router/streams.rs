@@ -23,10 +23,15 @@ impl Streams {
     }
 
     /// Returns the stream from a connection to a target. Creates the stream if necessary.
-    pub(super) fn get(self: &Arc<Self>, who: &Principal, of: Target, to: &Mailbox) -> Arc<SessionStream> {
+    pub(super) fn get(
+        self: &Arc<Self>,
+        principal: &Principal,
+        of: Target,
+        to: &Mailbox,
+    ) -> Arc<SessionStream> {
         let mut streams = self.streams.lock();
         let stream = streams.entry((to.number(), of.clone())).or_insert_with(|| {
-            SessionStream::new(self.search.clone(), Arc::downgrade(self), (who.clone(), of), to.clone())
+            SessionStream::new(self.search.clone(), Arc::downgrade(self), (principal.clone(), of), to.clone())
         });
         Arc::clone(stream)
     }

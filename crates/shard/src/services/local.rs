@@ -252,15 +252,15 @@ impl LocalShards {
     pub fn ask_session(
         &self,
         session: SessionId,
-        ask: ActRequest,
+        request: ActRequest,
     ) -> BoxFuture<Result<Receipt, RequestError>> {
-        let who = Principal::of(ask.by.clone());
+        let principal = Principal::of(request.by.clone());
         let (reply, receipt) = oneshot::channel();
-        match self.session(session, ToSession::Act(who.clone(), ask.clone(), Reply::Once(reply))) {
+        match self.session(session, ToSession::Act(principal.clone(), request.clone(), Reply::Once(reply))) {
             Ok(()) => Box::pin(async move { receipt.await.unwrap_or(Err(RequestError::Unknown)) }),
             Err(Unsent::Full(_)) => Box::pin(std::future::ready(Err(RequestError::Unknown))),
             Err(Unsent::NotHere(_)) => {
-                let response = self.remote.call(Request::Change { session, who, ask });
+                let response = self.remote.call(Request::Change { session, principal, request });
                 Box::pin(async move { response.await?.into_receipt() })
             }
         }

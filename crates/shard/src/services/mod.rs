@@ -108,9 +108,13 @@ impl NodeServices {
     }
 
     /// Lists records. Any node can serve this request, because the records are read from the store.
-    pub fn records(&self, who: Principal, query: RecordQuery) -> BoxFuture<Result<RecordPage, RequestError>> {
+    pub fn records(
+        &self,
+        principal: Principal,
+        query: RecordQuery,
+    ) -> BoxFuture<Result<RecordPage, RequestError>> {
         let lists = self.record_lists(&query);
-        Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
+        Box::pin(async move { lists?.page(&principal, &query).await.map_err(|_| RequestError::Unknown) })
     }
 
     /// Returns the reader of record lists for a query. Fails if the query's cursor is invalid.

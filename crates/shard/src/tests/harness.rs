@@ -167,10 +167,16 @@ impl Node {
     }
 
     /// Sends an act, given as its message id, `after` seq and content.
-    pub async fn ask(&self, who: &Principal, session: SessionId, input: (&str, Option<u64>, Act)) -> Answer {
+    pub async fn ask(
+        &self,
+        principal: &Principal,
+        session: SessionId,
+        input: (&str, Option<u64>, Act),
+    ) -> Answer {
         let (id, after, act) = input;
-        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
-        self.router.ask(who.clone(), session, ask).await
+        let request =
+            ActRequest { by: principal.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
+        self.router.ask(principal.clone(), session, request).await
     }
 
     /// Creates a session with a customer in it.
@@ -181,13 +187,13 @@ impl Node {
     /// Sends a message, given as its id, `after` seq and text.
     pub async fn say(
         &self,
-        who: &Principal,
+        principal: &Principal,
         session: SessionId,
         message: (&str, Option<u64>, &str),
     ) -> Answer {
         let (id, after, text) = message;
         let act = Act::say(text, Audience::All);
-        self.ask(who, session, (id, after, act)).await
+        self.ask(principal, session, (id, after, act)).await
     }
 
     /// Adds an agent to a session, by an integration's request.

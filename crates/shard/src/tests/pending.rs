@@ -58,8 +58,9 @@ fn a_worker_with_a_full_queue_rejects_every_pending_request_in_order() {
         let (mailbox, mut inbox) = Mailbox::open(8);
         for tag in 1..=4 {
             let act = Act::say("hello", Audience::All);
-            let ask = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
-            router.submit(customer(), session(1), ask, (mailbox.clone(), tag));
+            let request =
+                ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
+            router.submit(customer(), session(1), request, (mailbox.clone(), tag));
         }
         assert!(inbox.is_empty(), "the requests wait for a worker");
 

@@ -17,10 +17,17 @@ const EVENTS: usize = 50_000;
 
 /// Asserts that a retry returns the first result, and that the same id with different content is rejected.
 /// Neither request may add an event.
-async fn assert_idempotent(node: &Node, id: SessionId, who: &Principal, name: &str, after: u64, seq: u64) {
+async fn assert_idempotent(
+    node: &Node,
+    id: SessionId,
+    principal: &Principal,
+    name: &str,
+    after: u64,
+    seq: u64,
+) {
     let before = node.router.summary(super::harness::auditor(), id).await.unwrap().seq;
-    assert_eq!(accepted(&node.say(who, id, (name, Some(after), "first")).await), (seq, true), "{name}");
-    let other: Answer = node.say(who, id, (name, Some(after), "other")).await;
+    assert_eq!(accepted(&node.say(principal, id, (name, Some(after), "first")).await), (seq, true), "{name}");
+    let other: Answer = node.say(principal, id, (name, Some(after), "other")).await;
     assert_eq!(other, Err(RequestError::Rejected(Rejection::IdReused)), "{name}");
     assert_eq!(node.router.summary(super::harness::auditor(), id).await.unwrap().seq, before, "{name}");
 }

@@ -53,9 +53,9 @@ fn the_largest_events_fit_their_segment() {
             Act::Notice { notice: custom, audience: all },
         ];
         for (number, act) in acts.into_iter().enumerate() {
-            let who = if matches!(act, Act::Note { .. }) { staff("ann") } else { customer() };
-            let who = if matches!(act, Act::Data { .. }) { auditor() } else { who };
-            accepted(&node.ask(&who, id, (&format!("m{number}"), None, act)).await);
+            let principal = if matches!(act, Act::Note { .. }) { staff("ann") } else { customer() };
+            let principal = if matches!(act, Act::Data { .. }) { auditor() } else { principal };
+            accepted(&node.ask(&principal, id, (&format!("m{number}"), None, act)).await);
         }
         let (read, _) = reading::open(&*node.store, &JournalId::Session(id)).await.unwrap();
         let largest = read.rows.values().map(|row| row.value.len()).max().unwrap();

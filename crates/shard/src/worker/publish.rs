@@ -209,7 +209,7 @@ impl Worker {
                         return true;
                     }
                     let before = Seq(event.seq.0 - 1);
-                    if needs_page(session, &follower.who, event) {
+                    if needs_page(session, &follower.principal, event) {
                         // The follower attaches again, and is then told that it is behind.
                         follower.to.put(Delivery::Ended { session: id, resume: true });
                         follower.note_gone(presence, before, now);
@@ -217,7 +217,12 @@ impl Worker {
                     }
                     let delivery = || Delivery::Event { session: id, event: reader.shown(event) };
                     let mut stays = !reader.may_see(event) || follower.to.put(delivery());
-                    originals.show(session, (&follower.who, reader, &follower.to), (before, event.seq), now);
+                    originals.show(
+                        session,
+                        (&follower.principal, reader, &follower.to),
+                        (before, event.seq),
+                        now,
+                    );
                     if stays && reader.ends_with(event) {
                         follower.to.put(Delivery::Ended { session: id, resume: false });
                         stays = false;
@@ -340,10 +345,11 @@ fn refresh_follower(
     if follower.reader.is_none() {
         return;
     }
-    if let Ok(reader) = session.reader_in(center, &follower.who.by, follower.who.is_supervisor()) {
+    if let Ok(reader) = session.reader_in(center, &follower.principal.by, follower.principal.is_supervisor())
+    {
         follower.reader = Some(reader);
     }
-    let party = match &follower.who.by {
+    let party = match &follower.principal.by {
         Actor::Staff(agent) => session.party_of(agent),
         Actor::Party(party) => Some(*party),
         Actor::Integration(_) | Actor::System => None,

@@ -19,7 +19,7 @@ use crate::auth::grant::{Grant, Holder};
 impl Holder {
     /// The holder's current roles and units; `None` once the credential is revoked or removed.
     #[must_use]
-    pub fn who(&self, state: &ApiState) -> Option<Principal> {
+    pub fn principal(&self, state: &ApiState) -> Option<Principal> {
         let center = state.center();
         match self {
             Self::Agent { .. } if self.is_revoked(state) => None,
@@ -63,10 +63,10 @@ pub enum Lapse {
 }
 
 impl Grant {
-    /// The grant of a caller who is being admitted as `who`.
+    /// The grant of a caller who is being admitted as `principal`.
     #[must_use]
-    pub fn new(holder: Holder, who: &Principal, expires: Option<Time>) -> Self {
-        Self { holder, rights: fingerprint(&who.roles, &who.units), expires }
+    pub fn new(holder: Holder, principal: &Principal, expires: Option<Time>) -> Self {
+        Self { holder, rights: fingerprint(&principal.roles, &principal.units), expires }
     }
 
     /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant
@@ -86,8 +86,8 @@ impl Grant {
         if self.expires.is_some_and(|expires| expires <= state.runtime.patient()) {
             return Err(Lapse::Ended);
         }
-        let who = self.holder.who(state).ok_or(Lapse::Ended)?;
-        let rights = fingerprint(&who.roles, &who.units);
+        let principal = self.holder.principal(state).ok_or(Lapse::Ended)?;
+        let rights = fingerprint(&principal.roles, &principal.units);
         let is_current = self.rights == rights || self.rights == !rights && state.center().has_team_reading();
         if is_current { Ok(()) } else { Err(Lapse::Changed) }
     }

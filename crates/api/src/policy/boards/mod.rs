@@ -66,8 +66,8 @@ impl GroupKey {
     fn of(view: &View<'_>) -> Self {
         let is_bot = view.account().is_some_and(|(_, own)| own.is_bot);
         Self {
-            roles: view.who.roles.clone(),
-            units: view.who.units.clone(),
+            roles: view.principal.roles.clone(),
+            units: view.principal.units.clone(),
             is_bot,
             parts: view.parts.cloned(),
         }
@@ -130,24 +130,24 @@ pub fn board_frame(
     state: &Arc<ApiState>,
     feed: &BoardFeed,
     seen: &Seen,
-    who: &Principal,
+    principal: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
 ) -> Option<(u64, Utf8Bytes)> {
     let router = &*feed.0;
     let snapshot = state.boards.snapshot(router, seen);
-    let view = View { center: &snapshot.center, who, parts };
+    let view = View { center: &snapshot.center, principal, parts };
     let group = Arc::clone(snapshot.groups.lock().entry(GroupKey::of(&view)).or_insert_with(|| {
         Arc::new(Group {
-            today: if view.shows(BoardPart::Today) { today::latest(state, router, who) } else { None },
-            follow_ups: latest_follow_up_count(router, who),
-            unattended: Unattended::latest(router, who),
+            today: if view.shows(BoardPart::Today) { today::latest(state, router, principal) } else { None },
+            follow_ups: latest_follow_up_count(router, principal),
+            unattended: Unattended::latest(router, principal),
             frame: OnceLock::new(),
         })
     }));
     let render = || {
         let board = Board {
             follow_ups: group.follow_ups,
-            unattended: group.unattended.as_ref().and_then(|it| it.count(view.center, who)),
+            unattended: group.unattended.as_ref().and_then(|it| it.count(view.center, principal)),
             ..view.board(seen, &snapshot.index, &snapshot.queues, group.today.as_deref())
         };
         let text = serialize(&StaffServerFrame::Board { board })?;
@@ -164,20 +164,21 @@ pub fn board_frame(
 pub fn team_board_changed(
     state: &Arc<ApiState>,
     feed: &BoardFeed,
-    who: &Principal,
+    principal: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
     shown: u64,
 ) -> Option<BoxFuture<()>> {
     let parts = parts.filter(|parts| parts.iter().eq([&BoardPart::Queues]))?;
     let mut teams = state.boards.teams.lock();
     let center = feed.0.center();
-    let view = View { center: &center, who, parts: Some(parts) };
+    let view = View { center: &center, principal, parts: Some(parts) };
     let key = (GroupKey::of(&view), view.account()?.1.queues.clone());
     let mut hash = match teams.entry(key) {
         Entry::Occupied(team) => team.get().subscribe(),
         Entry::Vacant(team) => {
             let (sender, receiver) = watch::channel(shown);
-            let task = render_for_team(state.clone(), feed.clone(), who.clone(), center, sender.clone());
+            let task =
+                render_for_team(state.clone(), feed.clone(), principal.clone(), center, sender.clone());
             let (state, key) = (state.clone(), team.key().clone());
             team.insert(sender);
             state
@@ -195,7 +196,7 @@ pub fn team_board_changed(
 async fn render_for_team(
     state: Arc<ApiState>,
     feed: BoardFeed,
-    who: Principal,
+    principal: Principal,
     center: Arc<Center>,
     sender: watch::Sender<u64>,
 ) {
@@ -210,7 +211,7 @@ async fn render_for_team(
             return;
         }
         let now = seen.borrow().clone();
-        let Some((hash, _)) = board_frame(&state, &feed, &now, &who, Some(&parts)) else { return };
+        let Some((hash, _)) = board_frame(&state, &feed, &now, &principal, Some(&parts)) else { return };
         sender.send_if_modified(|known| std::mem::replace(known, hash) != hash);
     }
 }

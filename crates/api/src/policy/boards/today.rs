@@ -86,15 +86,19 @@ fn refresh(api: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> boo
 }
 
 /// The day whose figures the caller may see.
-fn visible_day(state: &ApiState, center: &Center, who: &Principal) -> Option<Period> {
-    let is_allowed = Rights::new(center, who).unit_wide(Permission::ReadReports);
+fn visible_day(state: &ApiState, center: &Center, principal: &Principal) -> Option<Period> {
+    let is_allowed = Rights::new(center, principal).unit_wide(Permission::ReadReports);
     is_allowed.then(|| current_day(state, center))?
 }
 
 /// The latest figures, unless the caller may not see any or they are of another day. Old ones are refreshed in
 /// the background.
-pub fn latest(state: &Arc<ApiState>, router: &dyn StaffRouter, who: &Principal) -> Option<Arc<DayFigures>> {
-    let period = visible_day(state, &router.center(), who)?;
+pub fn latest(
+    state: &Arc<ApiState>,
+    router: &dyn StaffRouter,
+    principal: &Principal,
+) -> Option<Arc<DayFigures>> {
+    let period = visible_day(state, &router.center(), principal)?;
     let figures = state.today.figures.borrow().clone().filter(|figures| figures.period == period);
     refresh(state, router, period);
     figures
@@ -104,9 +108,9 @@ pub fn latest(state: &Arc<ApiState>, router: &dyn StaffRouter, who: &Principal) 
 pub async fn recent(
     state: &Arc<ApiState>,
     router: &dyn StaffRouter,
-    who: &Principal,
+    principal: &Principal,
 ) -> Option<Arc<DayFigures>> {
-    let period = visible_day(state, &router.center(), who)?;
+    let period = visible_day(state, &router.center(), principal)?;
     let mut figures = state.today.figures.subscribe();
     if refresh(state, router, period) {
         tokio::select! {
@@ -114,17 +118,19 @@ pub async fn recent(
             () = state.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
-    latest(state, router, who)
+    latest(state, router, principal)
 }
 
 impl DayFigures {
     /// The figures of the caller's queues, counting only conversations of the caller's units.
-    pub fn json<'a>(&'a self, center: &'a Center, who: &Principal) -> Today<'a> {
-        let visible = center.queues.iter().filter(|(_, queue)| who.units.contains(&queue.unit));
+    pub fn json<'a>(&'a self, center: &'a Center, principal: &Principal) -> Today<'a> {
+        let visible = center.queues.iter().filter(|(_, queue)| principal.units.contains(&queue.unit));
         let queues = visible.map(|(name, queue)| {
             let mut sum = Vector::default();
             let by_unit = self.queues.get(name).into_iter().flatten();
-            by_unit.filter(|(unit, _)| who.units.contains(unit)).for_each(|(_, vector)| sum.merge(vector));
+            by_unit
+                .filter(|(unit, _)| principal.units.contains(unit))
+                .for_each(|(_, vector)| sum.merge(vector));
             let QueueFigures { offered, answered, abandoned, service_level, asa } = QueueFigures::of(&sum);
             TodayRow {
                 queue: name,
@@ -142,7 +148,7 @@ impl DayFigures {
         });
         let mut inbox = Vec::new();
         for (channel, units) in &self.channels {
-            for (unit, vector) in units.iter().filter(|(unit, _)| who.units.contains(unit)) {
+            for (unit, vector) in units.iter().filter(|(unit, _)| principal.units.contains(unit)) {
                 let [in_time, late] =
                     [Measure::InboxInTime, Measure::InboxLate].map(|it| vector.get(it, Basis::Clock));
                 inbox.extend((in_time + late > 0).then_some(TodayInboxRow { channel, unit, in_time, late }));

@@ -121,7 +121,7 @@ fn open_row(line: &SessionOverview, has_nick: bool) -> OpenRow<'_> {
 /// Filters the overview for one caller.
 pub(crate) struct View<'a> {
     pub center: &'a Center,
-    pub who: &'a Principal,
+    pub principal: &'a Principal,
     /// `None` selects all.
     pub parts: Option<&'a BTreeSet<BoardPart>>,
 }
@@ -153,7 +153,9 @@ impl<'a> View<'a> {
             partial: !all.silent.is_empty(),
             follow_ups: None,
             unattended: None,
-            today: today.filter(|_| self.shows(BoardPart::Today)).map(|it| it.json(self.center, self.who)),
+            today: today
+                .filter(|_| self.shows(BoardPart::Today))
+                .map(|it| it.json(self.center, self.principal)),
         }
     }
 
@@ -167,19 +169,19 @@ impl<'a> View<'a> {
     }
 
     pub(crate) fn account(&self) -> Option<(&'a AgentId, &'a Agent)> {
-        self.center.agents.get_key_value(Rights::at_least(self.who).account()?)
+        self.center.agents.get_key_value(Rights::at_least(self.principal).account()?)
     }
 
     fn is_colleague(&self, agent: &Agent) -> bool {
-        agent.units.iter().any(|unit| self.who.units.contains(unit))
+        agent.units.iter().any(|unit| self.principal.units.contains(unit))
     }
 
     fn supervises(&self) -> bool {
-        Rights::at_least(self.who).unit_wide(Permission::SeeAgents)
+        Rights::at_least(self.principal).unit_wide(Permission::SeeAgents)
     }
 
     fn is_self(&self, agent: &AgentId) -> bool {
-        matches!(&self.who.by, Actor::Staff(own) if own == agent)
+        matches!(&self.principal.by, Actor::Staff(own) if own == agent)
     }
 
     /// The visible conversations of a part, and how many the overview omits.
@@ -195,13 +197,13 @@ impl<'a> View<'a> {
         }
         let is_visible = |line: &&SessionOverview| {
             line.waits.is_some() == (part == BoardPart::Waiting)
-                && Rights::at_least(self.who).covers(Permission::SeeAgents, &line.unit, true)
+                && Rights::at_least(self.principal).covers(Permission::SeeAgents, &line.unit, true)
         };
         if !self.supervises() {
             return (self.own(index).into_iter().map(|at| &all.sessions[at]).filter(is_visible).collect(), 0);
         }
         let lines: Vec<_> = all.sessions.iter().filter(is_visible).collect();
-        let units = all.units.iter().filter(|(unit, _)| self.who.units.contains(unit));
+        let units = all.units.iter().filter(|(unit, _)| self.principal.units.contains(unit));
         let shown = u32::try_from(lines.len()).unwrap_or(u32::MAX);
         (lines, units.map(|(_, totals)| total(totals)).sum::<u32>().saturating_sub(shown))
     }
@@ -224,7 +226,7 @@ impl<'a> View<'a> {
             Some((_, agent)) => agent.queues.iter().filter(|name| configured.contains_key(*name)).collect(),
             None => configured
                 .iter()
-                .filter(|(_, it)| self.who.units.contains(&it.unit))
+                .filter(|(_, it)| self.principal.units.contains(&it.unit))
                 .map(|(name, _)| name)
                 .collect(),
         };

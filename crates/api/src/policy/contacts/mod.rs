@@ -87,7 +87,7 @@ impl FromRequestParts<Arc<ApiState>> for ContactUser {
         staff.rights().require(Permission::FindContacts)?;
         let router = Arc::clone(&staff.router);
         let center = state.center();
-        let readable = readable_units(&center, &staff.who.units);
+        let readable = readable_units(&center, &staff.principal.units);
         Ok(Self { state: state.clone(), router, center, staff, readable })
     }
 }
@@ -201,7 +201,7 @@ impl ContactUser {
 
     async fn in_own_units(&self, id: ContactId) -> Result<Editable, Problem> {
         let contact = self.visible(id).await?;
-        let mut units = self.staff.who.units.clone();
+        let mut units = self.staff.principal.units.clone();
         units.retain(|unit| contact.is_visible_in(std::slice::from_ref(unit)));
         if units.is_empty() {
             let detail = "Your units may read this contact but not change it.";
@@ -231,7 +231,7 @@ impl ContactUser {
 
     /// The unit that a request names, or else the caller's only one.
     pub fn unit(&self, named: Option<&str>) -> Result<String, Problem> {
-        let own = &self.staff.who.units;
+        let own = &self.staff.principal.units;
         let unit = match named {
             Some(name) => {
                 meant(&self.center.units, name).map(|(unit, _)| unit).filter(|unit| own.contains(unit))
@@ -406,7 +406,7 @@ pub(super) async fn notify_session(
     session: SessionId,
     link: Identification,
 ) -> Result<(), Problem> {
-    let who = Principal::of(Actor::System);
+    let principal = Principal::of(Actor::System);
     let id = MessageId(format!("link-{}", link.stamp));
     let request = ActRequest {
         by: Actor::System,
@@ -414,7 +414,7 @@ pub(super) async fn notify_session(
         after: None,
         act: Act::Identified(Identified::new(link, Seq(0))),
     };
-    match state.router.ask(who, session, request).await {
+    match state.router.ask(principal, session, request).await {
         Ok(_) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(()),
         Err(error) => Err(error.into()),
     }

@@ -22,14 +22,15 @@ pub(crate) async fn receive(
     bytes: u64,
     body: Body,
 ) -> Result<[u8; 32], Problem> {
-    let who = Principal::of(Actor::System);
+    let principal = Principal::of(Actor::System);
     let session = copy.copy.session;
-    let summary = state.sessions().summary(who.clone(), session).await?;
+    let summary = state.sessions().summary(principal.clone(), session).await?;
     // The imported event already has the hash of the content.
     let admission =
         Admission { is_from_channel: true, masks: Masks::default(), ..Admission::new(state, &summary) };
     let id = MessageId(String::new());
-    let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
+    let file =
+        NewFile { principal, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
     let mut body = body.into_data_stream();
     let received = upload::receive(state, (store(state)?, copy), (&file, &admission), &mut body).await;
     if received.is_err() {

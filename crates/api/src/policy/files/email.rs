@@ -45,7 +45,7 @@ struct Form {
 /// Stored files that no event refers to yet.
 pub(crate) struct Attached {
     state: Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     admission: Admission,
     uploads: Vec<Upload>,
@@ -120,7 +120,7 @@ impl EmailFiles {
     /// Stores and scans all files under the rules of a service, or none.
     pub async fn store(
         &self,
-        who: &Principal,
+        principal: &Principal,
         session: SessionId,
         service: &str,
     ) -> Result<Attached, Problem> {
@@ -128,7 +128,7 @@ impl EmailFiles {
         let admission = Admission::of_service(&state, service, self.is_on_channel);
         let mut attached = Attached {
             state,
-            who: who.clone(),
+            principal: principal.clone(),
             session,
             admission,
             uploads: Vec::new(),
@@ -189,9 +189,9 @@ impl Attached {
     }
 
     async fn receive(&mut self, name: String, length: Option<u64>, body: Body) -> Result<(), Problem> {
-        let (who, session, id) = (self.who.clone(), self.session, MessageId(String::new()));
+        let (principal, session, id) = (self.principal.clone(), self.session, MessageId(String::new()));
         let name = plain_name(&name)?;
-        let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length };
+        let file = NewFile { principal, session, id, after: None, name, audience: Audience::All, length };
         let files = store(&self.state)?;
         let slot = files.slots.acquire(session, true);
         let _slot = slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?;
@@ -212,7 +212,7 @@ impl Attached {
         let is_shared = match result {
             Ok(receipt) if !receipt.repeated => Some(true),
             // After a failover, the stored email may be this request's own first attempt.
-            Ok(receipt) => first_file(&self.state, self.who.clone(), self.session, receipt.seq)
+            Ok(receipt) => first_file(&self.state, self.principal.clone(), self.session, receipt.seq)
                 .await
                 .map(|it| it.key == key),
             Err(RequestError::Rejected(rejection)) if !matches!(rejection, Rejection::Stale { .. }) => {
@@ -238,7 +238,12 @@ impl Attached {
 }
 
 /// The first file of the email that starts with this event.
-async fn first_file(state: &ApiState, who: Principal, session: SessionId, email: Seq) -> Option<FileId> {
-    let page = state.sessions().page(who, session, Seq(email.0.saturating_sub(1)), 2).await.ok()?;
+async fn first_file(
+    state: &ApiState,
+    principal: Principal,
+    session: SessionId,
+    email: Seq,
+) -> Option<FileId> {
+    let page = state.sessions().page(principal, session, Seq(email.0.saturating_sub(1)), 2).await.ok()?;
     page.events.iter().find_map(|event| uploaded(event))
 }

@@ -35,7 +35,7 @@ pub(crate) async fn remove_copies(
         visits.await.map_err(unavailable)?;
         let session = forward.session();
         for (seq, key) in copies {
-            repeat_removal(state, forward.who().clone(), FileCopy { session, key }, seq).await?;
+            repeat_removal(state, forward.principal().clone(), FileCopy { session, key }, seq).await?;
             if let Some(log) = state.decisions.get() {
                 log.record(&Decision::FileRemoved { session, seq, key }).await;
             }

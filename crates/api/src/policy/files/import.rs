@@ -53,7 +53,7 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
     admission.rules = email::file_rules(admission.rules, &download.media);
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
-        who: Principal::of(download.sender.clone()),
+        principal: Principal::of(download.sender.clone()),
         session: download.session,
         id: MessageId(format!("attachment-{:032x}", state.runtime.random())),
         after: None,
@@ -79,7 +79,7 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
         bytes,
         mime: mime.to_owned(),
     };
-    let file = NewFile { who: Principal::of(Actor::System), ..file };
+    let file = NewFile { principal: Principal::of(Actor::System), ..file };
     complete(state, &file, stored, upload, admission.rules.keep).await
 }
 
@@ -103,7 +103,8 @@ async fn complete(
         }
         Err(error) => return Err(error.into()),
     };
-    let page = state.sessions().page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
+    let page =
+        state.sessions().page(file.principal.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
     let Some(event) = page.ok().and_then(|page| page.events.into_iter().next()) else { return Ok(()) };
     if uploaded(&event).is_some_and(|id| id.key == upload.copy.key) {
         metrics::files().taken.inc();

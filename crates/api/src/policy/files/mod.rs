@@ -107,13 +107,13 @@ pub(crate) fn store(state: &ApiState) -> Result<&Files, Problem> {
 /// The session does not exist, or the caller may not read it.
 pub async fn limits(
     state: &Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
 ) -> Result<FileLimits, Problem> {
-    if let Some(limits) = relay::limits(state, &who, session).await {
+    if let Some(limits) = relay::limits(state, &principal, session).await {
         return Ok(limits);
     }
-    let summary = state.sessions().summary(who, session).await?;
+    let summary = state.sessions().summary(principal, session).await?;
     let Admission { rules, sent, .. } = Admission::new(state, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {

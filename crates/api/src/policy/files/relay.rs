@@ -103,8 +103,12 @@ fn drained_on_abort(state: &Arc<ApiState>, body: Body) -> Body {
 }
 
 /// Asks a node for a customer's file limits. Returns `None` if this process is a node or no node responds.
-pub(super) async fn limits(state: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
-    let (relay, Actor::Party(party)) = (state.file_relay.get()?, &who.by) else { return None };
+pub(super) async fn limits(
+    state: &ApiState,
+    principal: &Principal,
+    session: SessionId,
+) -> Option<FileLimits> {
+    let (relay, Actor::Party(party)) = (state.file_relay.get()?, &principal.by) else { return None };
     let token =
         state.signer.sign(&Claim::Customer { session, party: *party }, state.runtime.now().plus(FILE_LINK));
     let request = Request::get(format!("/v1/sessions/{session}/files"))

@@ -18,8 +18,8 @@ use crate::policy::ApiState;
 pub(super) async fn send_new_link(state: &ApiState, token: &str) -> Option<()> {
     let (Claim::File(file), _) = state.signer.open(token, Time(0)).ok()? else { return None };
     let router = state.channels.get().filter(|_| file.grant.is_none())?.router();
-    let who = Principal::of(Actor::System);
-    let summary = router.summary(who.clone(), file.session).await.ok()?;
+    let principal = Principal::of(Actor::System);
+    let summary = router.summary(principal.clone(), file.session).await.ok()?;
     let (channel, address) = (summary.head.channel.as_deref()?, &summary.staffing.channel.as_ref()?.address);
     let flags = router.address_flags(channel, address).await.ok()?;
     let copy = FileCopy { session: file.session, key: file.key };
@@ -54,8 +54,8 @@ pub(super) async fn send_new_link(state: &ApiState, token: &str) -> Option<()> {
                 )
             }
         };
-    let who = Principal { by: by.clone(), units: vec![summary.head.unit.clone()], ..who };
-    let sent = router.ask(who, session, ActRequest { by, id, after: None, act }).await;
+    let principal = Principal { by: by.clone(), units: vec![summary.head.unit.clone()], ..principal };
+    let sent = router.ask(principal, session, ActRequest { by, id, after: None, act }).await;
     if let (Ok(_), Some(created)) = (&sent, created) {
         // The row is only a shortcut.
         let _ = router.record_conversation(&created).await;

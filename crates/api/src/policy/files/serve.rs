@@ -62,9 +62,14 @@ pub(crate) struct Shared {
 }
 
 /// The file that an event shares, if the caller may see the event.
-async fn find(state: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
+async fn find(
+    state: &ApiState,
+    principal: &Principal,
+    session: SessionId,
+    seq: Seq,
+) -> Result<Shared, Problem> {
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
-    let page = match state.sessions().page(who.clone(), session, Seq(before), 1).await {
+    let page = match state.sessions().page(principal.clone(), session, Seq(before), 1).await {
         // There is no such event yet.
         Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoFile.into()),
         page => page?,
@@ -90,13 +95,13 @@ impl Shared {
 /// file store was unavailable during the deletion.
 async fn is_deleted(
     state: &ApiState,
-    who: &Principal,
+    principal: &Principal,
     session: SessionId,
     seq: Seq,
 ) -> Result<bool, RequestError> {
     let mut from = seq;
     loop {
-        let page = state.sessions().page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
+        let page = state.sessions().page(principal.clone(), session, from, limits::PAGE_EVENTS).await?;
         let found = page
             .events
             .iter()
@@ -113,16 +118,16 @@ async fn is_deleted(
 /// access to `session`. The link then works only while the staff member handles that other conversation.
 pub async fn link(
     state: &Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     seq: Seq,
     grant: Option<Box<Grant>>,
     through: Option<SessionId>,
 ) -> Result<Link, Problem> {
     let files = store(state)?;
-    let Shared { id, name, bytes, mime, .. } = find(state, &who, session, seq).await?;
+    let Shared { id, name, bytes, mime, .. } = find(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
-    if is_deleted(state, &who, session, seq).await? || !files.is_available(copy).await? {
+    if is_deleted(state, &principal, session, seq).await? || !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
     let expires = state.runtime.now().plus(limits::FILE_LINK);
@@ -251,8 +256,8 @@ fn open_link(state: &ApiState, token: &str) -> Option<SharedFile> {
 /// to the file.
 async fn check_through(state: &ApiState, file: &SharedFile) -> Result<(), Problem> {
     let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
-    let who = grant.holder.who(state).ok_or(Code::LinkExpired)?;
-    if still_holds(state, &who, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
+    let principal = grant.holder.principal(state).ok_or(Code::LinkExpired)?;
+    if still_holds(state, &principal, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
 }
 
 fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
@@ -307,25 +312,26 @@ fn disposition(name: &str, in_place: bool) -> String {
 /// The caller lacks permission, or the outcome is unknown. The client can retry after an unknown outcome.
 pub async fn remove(
     state: &Arc<ApiState>,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     (seq, id): (Seq, MessageId),
 ) -> Result<(), Problem> {
     let files = store(state)?;
-    let file = find(state, &who, session, seq).await?;
+    let file = find(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
     // First record the file in the file store's ledger. If this process stops midway, a background sweep
     // finds the entry and checks whether to delete the file.
     let noted = files.note(copy).await?;
-    let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
-    match state.sessions().ask(who.clone(), session, ask).await {
+    let request =
+        ActRequest { by: principal.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
+    match state.sessions().ask(principal.clone(), session, request).await {
         Ok(_) => {}
         // A stopped conversation accepts no events, but a supervisor may still delete its files.
         Err(RequestError::Rejected(Rejection::Stopped))
-            if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
+            if Rights::at_least(&principal).may(Permission::DeleteOldFiles) => {}
         // An earlier request deleted the file, or recorded the deletion and then failed.
         Err(RequestError::Rejected(Rejection::NoFile))
-            if is_deleted(state, &who, session, seq).await? || !files.is_available(copy).await? => {}
+            if is_deleted(state, &principal, session, seq).await? || !files.is_available(copy).await? => {}
         Err(error) => return Err(error.into()),
     }
     if let Some(log) = state.decisions.get() {
@@ -339,12 +345,12 @@ pub async fn remove(
 /// may lack the file, or have a different file at `seq`.
 pub async fn repeat_removal(
     state: &ApiState,
-    who: Principal,
+    principal: Principal,
     copy: FileCopy,
     seq: Seq,
 ) -> Result<(), Problem> {
     let Some(files) = &state.files else { return Ok(()) };
-    let is_shared = match find(state, &who, copy.session, seq).await {
+    let is_shared = match find(state, &principal, copy.session, seq).await {
         Ok(file) => file.id.key == copy.key,
         Err(problem) if problem.code == Code::NoFile => false,
         Err(problem) => return Err(problem),
@@ -352,8 +358,8 @@ pub async fn repeat_removal(
     let noted = files.note(copy).await?;
     if is_shared {
         let act = Act::RemoveFile { file: seq };
-        let request = ActRequest { by: who.by.clone(), id: state.draw_id(), after: None, act };
-        match state.sessions().ask(who, copy.session, request).await {
+        let request = ActRequest { by: principal.by.clone(), id: state.draw_id(), after: None, act };
+        match state.sessions().ask(principal, copy.session, request).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::NoFile)) => {}
             Err(error) => return Err(error.into()),
         }

@@ -34,7 +34,7 @@ use crate::policy::ApiState;
 #[derive(Clone, Debug)]
 pub struct NewFile {
     /// The sender.
-    pub who: Principal,
+    pub principal: Principal,
     /// The conversation that receives the file.
     pub session: SessionId,
     /// The idempotency id of the file's message.
@@ -117,7 +117,7 @@ async fn run(
     let own = state.clone();
     state.runtime.spawn(Box::pin(async move {
         let taking = take(&own, &file, &admission, &mut body);
-        let taken = announced(&own, (&file.who, file.session, &file.id), taking).await;
+        let taken = announced(&own, (&file.principal, file.session, &file.id), taking).await;
         match &taken {
             Ok(_) => metrics::files().taken.inc(),
             Err(problem) => count(problem),
@@ -135,18 +135,19 @@ async fn run(
 /// Receives the files of a staff message, while the owner keeps others from closing the conversation.
 pub(crate) async fn announced<T>(
     state: &ApiState,
-    (who, session, message): (&Principal, SessionId, &MessageId),
+    (principal, session, message): (&Principal, SessionId, &MessageId),
     upload: impl Future<Output = T>,
 ) -> T {
     let mut upload = Box::pin(upload);
-    if matches!(who.by, Actor::Party(_)) || state.center().level < 7 {
+    if matches!(principal.by, Actor::Party(_)) || state.center().level < 7 {
         return upload.await;
     }
     let report = async |is_running| {
         let act = Act::Upload { message: message.clone(), is_running };
-        let request = ActRequest { by: who.by.clone(), id: MessageId("upload".into()), after: None, act };
+        let request =
+            ActRequest { by: principal.by.clone(), id: MessageId("upload".into()), after: None, act };
         // The message itself gets the same error.
-        drop(state.sessions().ask(who.clone(), session, request).await);
+        drop(state.sessions().ask(principal.clone(), session, request).await);
     };
     loop {
         report(true).await;
@@ -180,8 +181,8 @@ async fn admit(
 ) -> Result<(Admission, Slot), Problem> {
     let files = store(state)?;
     file.name = plain_name(&file.name)?;
-    let summary = state.sessions().summary(file.who.clone(), file.session).await?;
-    let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(state, file, summary.seq).await?;
+    let summary = state.sessions().summary(file.principal.clone(), file.session).await?;
+    let repeats = matches!(file.principal.by, Actor::Party(_)) && is_repeat(state, file, summary.seq).await?;
     match summary.head.state {
         _ if repeats => {}
         RecordState::New | RecordState::Open => {}
@@ -190,7 +191,7 @@ async fn admit(
     }
     let admission = Admission { repeats, ..Admission::new(state, &summary) };
     admission.admit(file, file.length.unwrap_or(at_least))?;
-    let slot = files.slots.acquire(file.session, !matches!(file.who.by, Actor::Party(_)));
+    let slot = files.slots.acquire(file.session, !matches!(file.principal.by, Actor::Party(_)));
     Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
@@ -216,15 +217,15 @@ pub(super) fn plain_name(name: &str) -> Result<String, Problem> {
 /// id. A retry after a lost response must succeed even if the first attempt used up the quota.
 async fn is_repeat(state: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
     let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
-    let page = state.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
+    let page = state.sessions().page(file.principal.clone(), file.session, from, limits::PAGE_EVENTS).await?;
     let mut files = page.events.iter().filter(|event| uploaded(event).is_some());
-    Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.who.by))
+    Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.principal.by))
 }
 
 impl Admission {
     pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRejection> {
         self.rules.admit_size(bytes)?;
-        if matches!(file.who.by, Actor::Party(_)) && !self.repeats {
+        if matches!(file.principal.by, Actor::Party(_)) && !self.repeats {
             self.rules.admit(self.sent, self.served, bytes)?;
         }
         Ok(())
@@ -261,15 +262,15 @@ async fn share_upload(
 ) -> Result<Receipt, Problem> {
     let id = FileId { key: upload.copy.key, sha256: received.sha256, scanned: received.scanned };
     let notice = received.notice(id, file.name.clone());
-    let by = file.who.by.clone();
+    let by = file.principal.by.clone();
     let after = file.after.map(Seq);
     let act = if admission.is_guarded {
         Act::GuardedNotice { notice }
     } else {
         Act::Notice { notice, audience: file.audience }
     };
-    let ask = ActRequest { by, id: file.id.clone(), after, act };
-    let submitted = submit_notice(state, file, ask).await;
+    let request = ActRequest { by, id: file.id.clone(), after, act };
+    let submitted = submit_notice(state, file, request).await;
     match &submitted {
         // A background task marks the copy as kept, so that the response need not wait.
         Ok(receipt) if !receipt.repeated => state.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
@@ -301,7 +302,7 @@ pub(super) async fn receive(
     let mut hash = Context::new(&SHA256);
     let mut bytes = 0;
     let mut head = Head::default();
-    let is_from_customer = admission.is_from_channel || matches!(file.who.by, Actor::Party(_));
+    let is_from_customer = admission.is_from_channel || matches!(file.principal.by, Actor::Party(_));
     // Staff send invoices, whose account number must reach the customer.
     let masks = admission.masks.clone();
     let mut buffer = MaskingBuffer::new(if is_from_customer { masks } else { masks.only_cards() });
@@ -451,11 +452,11 @@ impl Scanned {
 pub(super) async fn submit_notice(
     state: &Arc<ApiState>,
     file: &NewFile,
-    ask: ActRequest,
+    request: ActRequest,
 ) -> Result<Receipt, RequestError> {
     let mut tries = 0;
     loop {
-        let submitted = state.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
+        let submitted = state.sessions().ask(file.principal.clone(), file.session, request.clone()).await;
         let pause = match &submitted {
             Err(
                 RequestError::Rejected(Rejection::TooFast { retry_ms }) | RequestError::Busy { retry_ms },
@@ -474,7 +475,7 @@ pub(super) async fn submit_notice(
 /// Whether the event at `seq` refers to this copy; `None` if the event cannot be read.
 async fn is_named(state: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
     let before = Seq(seq.0.saturating_sub(1));
-    let page = state.sessions().page(file.who.clone(), file.session, before, 1).await.ok()?;
+    let page = state.sessions().page(file.principal.clone(), file.session, before, 1).await.ok()?;
     let event = page.events.first().filter(|event| event.seq == seq)?;
     Some(uploaded(event).is_some_and(|known| known.key == id.key))
 }

@@ -161,7 +161,7 @@ pub(crate) fn is_requested(params: &Params) -> bool {
 /// One page. The query's filters apply to each conversation's current head.
 pub async fn list(
     router: &dyn StaffRouter,
-    who: &Principal,
+    principal: &Principal,
     query: &RecordQuery,
     params: &Params,
 ) -> Result<Response, Problem> {
@@ -171,11 +171,11 @@ pub async fn list(
     let mut position = Position::requested(params, start, now)?;
     let (max, default) = PAGE_RECORDS;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
-    let changes = position.advance(&*journals.rows(), &who.units, limit).await?;
+    let changes = position.advance(&*journals.rows(), &principal.units, limit).await?;
     let (erased, changed): (Vec<_>, Vec<_>) =
         changes.into_iter().partition(|(_, change)| change.state == ChangeState::Erased);
     let mut page = heads(router, &changed).await?;
-    page.heads.retain(|(_, head)| record_matches(query, who, head));
+    page.heads.retain(|(_, head)| record_matches(query, principal, head));
     let stamps = link_page(router, &mut page).await?;
     let records = page
         .heads

@@ -116,18 +116,18 @@ pub(crate) async fn listed_contact(
 pub(crate) async fn records_of(
     router: &dyn StaffRouter,
     id: ContactId,
-    who: &Principal,
+    principal: &Principal,
     query: &RecordQuery,
 ) -> Result<RecordPage, Problem> {
     let mut page = RecordPage::default();
     let Some(contact) = find_contact(router, id).await? else { return Ok(page) };
     let cursor = query.cursor.as_deref().and_then(HistoryCursor::parse);
-    let mut next = HistoryQuery { units: who.units.clone(), limit: 0, cursor, items: false };
+    let mut next = HistoryQuery { units: principal.units.clone(), limit: 0, cursor, items: false };
     for _ in 0..HISTORY_PAGES_MAX {
         next.limit = (query.limit - page.heads.len()).min(limits::HISTORY_PAGE);
         let history = router.contacts().history(&contact, &next).await.map_err(unavailable)?;
         page.heads.extend(history.entries.into_iter().filter_map(|entry| match entry {
-            HistoryEntry::Conversation { head, .. } if record_matches(query, who, &head) => {
+            HistoryEntry::Conversation { head, .. } if record_matches(query, principal, &head) => {
                 Some((head.id, *head))
             }
             HistoryEntry::Conversation { .. } | HistoryEntry::Item(_) => None,

@@ -53,7 +53,7 @@ impl ScopedSearch {
 pub struct Records {
     caller: Caller,
     /// Its units bound the list.
-    who: Principal,
+    principal: Principal,
     /// An agent who must have taken part.
     agent: Option<AgentId>,
     /// An attribute that each record must have.
@@ -73,7 +73,7 @@ impl Caller {
         usage: ListUse,
     ) -> Result<Records, Problem> {
         let scope = self.scope(params, filters).await;
-        let event = |action| self.event(action).detail(self.who.units.join(","));
+        let event = |action| self.event(action).detail(self.principal.units.join(","));
         match usage {
             ListUse::List => self.state.audit_entry(Class::Access, &event("record_list"), outcome(&scope)),
             ListUse::Search => self.state.audit_access(&event("record_search"), scope.is_ok()),
@@ -96,19 +96,19 @@ impl Caller {
             return Err(Code::NotAllowed.into());
         }
         let Some(access) = related else {
-            let mut who = rights.principal(Permission::ListRecords);
+            let mut principal = rights.principal(Permission::ListRecords);
             // Released clients expect an empty list for an account without records.
-            who.units.retain(|unit| rights.covers(Permission::ListRecords, unit, true));
-            return Ok(Records { caller, who, agent, attribute: None, contact, excluded: None });
+            principal.units.retain(|unit| rights.covers(Permission::ListRecords, unit, true));
+            return Ok(Records { caller, principal, agent, attribute: None, contact, excluded: None });
         };
-        let (who, attribute) = match contact {
-            Some(_) => (access.who, None),
+        let (principal, attribute) = match contact {
+            Some(_) => (access.principal, None),
             None => (
-                Principal { units: access.units, ..access.who },
+                Principal { units: access.units, ..access.principal },
                 Some(access.attribute.ok_or(Code::Internal)?),
             ),
         };
-        Ok(Records { caller, who, agent: None, attribute, contact, excluded: Some(access.session) })
+        Ok(Records { caller, principal, agent: None, attribute, contact, excluded: Some(access.session) })
     }
 }
 
@@ -151,7 +151,7 @@ impl Records {
         }
         let given: Vec<_> = params.below("contact.").collect();
         for (attribute, given) in filters.contact.iter().zip(given) {
-            let linked = linked_conversations((&reader, &*center), given, &self.who.units).await?;
+            let linked = linked_conversations((&reader, &*center), given, &self.principal.units).await?;
             if !linked.is_empty() {
                 filters.linked.insert(attribute.clone(), linked);
             }
@@ -163,8 +163,8 @@ impl Records {
     pub async fn page(&self, filters: &RecordQuery) -> Result<RecordPage, Problem> {
         let query = self.narrowed(filters);
         let mut page = match self.contact {
-            Some(contact) => records_of(self.router(), contact, &self.who, &query).await?,
-            None => self.router().records(self.who.clone(), query).await?,
+            Some(contact) => records_of(self.router(), contact, &self.principal, &query).await?,
+            None => self.router().records(self.principal.clone(), query).await?,
         };
         page.heads.retain(|(session, _)| Some(*session) != self.excluded);
         Ok(page)
@@ -175,7 +175,7 @@ impl Records {
         if self.is_by_contact() {
             return Err(Code::NotAllowed.into());
         }
-        changed::list(self.router(), &self.who, &self.narrowed(filters), params).await
+        changed::list(self.router(), &self.principal, &self.narrowed(filters), params).await
     }
 
     /// Sets the contacts of a page, and returns the stamps of their links.
@@ -195,13 +195,13 @@ impl Records {
 
     /// The query for the index. Its words also match the contacts that the caller may find.
     pub async fn text_query(&self, text: &TextQuery) -> Result<Query, Problem> {
-        text.for_index(&self.router().contacts(), &self.who.units).await
+        text.for_index(&self.router().contacts(), &self.principal.units).await
     }
 
     /// Limits a request to the index to this scope.
     pub async fn search(&self, mut request: Request) -> Result<ScopedSearch, Problem> {
         let kind = Kind::Conversation;
-        let units = self.who.units.clone();
+        let units = self.principal.units.clone();
         if let Some(id) = self.contact {
             request.ids = Some(match find_contact(self.router(), id).await? {
                 Some(contact) => contact_entries(self.router(), &contact, &units, kind).await?,
@@ -210,7 +210,7 @@ impl Records {
         }
         request.filters.extend(self.agent.iter().map(|agent| Key::Agent.is(&agent.0)));
         request.filters.extend(self.attribute.iter().map(|(key, value)| Key::Contact(key).is(value)));
-        request.restricted = Rights::at_least(&self.who).may(Permission::ReadRestricted);
+        request.restricted = Rights::at_least(&self.principal).may(Permission::ReadRestricted);
         request.excluded = self.excluded.map(|session| session.0);
         Ok(ScopedSearch(Search { kind, units, request }))
     }
@@ -218,12 +218,12 @@ impl Records {
     /// The head of a hit of [`Self::search`], if it still passes the filters.
     pub async fn hit(&self, filters: &RecordQuery, session: SessionId) -> Result<Option<Head>, Problem> {
         let head = self.router().contacts().head(session).await.map_err(unavailable)?;
-        Ok(head.filter(|head| record_matches(&self.narrowed(filters), &self.who, head)))
+        Ok(head.filter(|head| record_matches(&self.narrowed(filters), &self.principal, head)))
     }
 
     /// Narrows the scope to these units.
     pub fn within(mut self, units: &BTreeSet<String>) -> Self {
-        self.who.units.retain(|unit| units.contains(unit));
+        self.principal.units.retain(|unit| units.contains(unit));
         self
     }
 
@@ -243,6 +243,6 @@ impl Records {
         searched: &Query,
     ) -> Result<Option<Excerpts>, Problem> {
         let query = text.for_hit(&self.router().contacts(), searched, head.id).await?;
-        excerpts(self.router(), &self.who, head.id, &query).await
+        excerpts(self.router(), &self.principal, head.id, &query).await
     }
 }

@@ -35,18 +35,18 @@ pub(crate) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option
 /// Where a query matches the text that the caller may read; `None` unless all of the query does.
 pub async fn excerpts(
     router: &dyn StaffRouter,
-    who: &Principal,
+    principal: &Principal,
     session: SessionId,
     query: &Query,
 ) -> Result<Option<Excerpts>, Problem> {
     // Unlike a request to its owner, a scan does not load a dormant conversation into memory.
     let source = router.journals();
     let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
-    let is_in_unit = who.units.iter().any(|unit| unit == scan.state.unit());
+    let is_in_unit = principal.units.iter().any(|unit| unit == scan.state.unit());
     let reader = scan.state.reader_in(
         &source.center(),
-        &who.by,
-        Rights::at_least(who).may(Permission::ReadRestricted),
+        &principal.by,
+        Rights::at_least(principal).may(Permission::ReadRestricted),
     );
     // A match would reveal what is masked for a bot.
     let Some(reader) = reader.ok().filter(|reader| is_in_unit && !reader.is_bot()) else { return Ok(None) };

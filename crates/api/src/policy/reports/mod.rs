@@ -55,7 +55,7 @@ impl Caller {
         if !named.iter().all(|unit| rights.covers(permission, unit, true)) {
             return Err(Problem::field(Code::NotAllowed, "unit", "`unit` must be one of your units"));
         }
-        Ok(if named.is_empty() { self.who.units.iter().cloned().collect() } else { named })
+        Ok(if named.is_empty() { self.principal.units.iter().cloned().collect() } else { named })
     }
 
     /// Exports a dataset within the caller's scope.

@@ -10,17 +10,20 @@ use holdfast_store::store::rows::ReadError;
 use super::errors::unavailable;
 use crate::policy::{Permission, Rights};
 
-/// The figures as `who` sees them, and the last event that they include.
+/// The figures as `principal` sees them, and the last event that they include.
 pub async fn compute(
     router: &dyn StaffRouter,
-    who: &Principal,
+    principal: &Principal,
     session: SessionId,
 ) -> Result<(Breakdown, Seq), Problem> {
     let source = router.journals();
     let scan = source.scan(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
     let state = &scan.state;
-    let reader =
-        state.reader_in(&source.center(), &who.by, Rights::at_least(who).may(Permission::ReadRestricted))?;
+    let reader = state.reader_in(
+        &source.center(),
+        &principal.by,
+        Rights::at_least(principal).may(Permission::ReadRestricted),
+    )?;
     let created = source.center_version(state.config()).await.map_err(problem)?;
     let current = source.center();
     let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };

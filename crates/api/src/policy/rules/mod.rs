@@ -19,7 +19,7 @@ const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
 /// The permission table, applied to one caller.
 #[derive(Clone, Copy, Debug)]
 pub struct Rights<'a> {
-    who: &'a Principal,
+    principal: &'a Principal,
     is_bot: bool,
     has_team_reading: bool,
 }
@@ -27,15 +27,16 @@ pub struct Rights<'a> {
 impl<'a> Rights<'a> {
     /// The configuration tells bots from people.
     #[must_use]
-    pub fn new(center: &Center, who: &'a Principal) -> Self {
-        let is_bot = matches!(&who.by, Actor::Staff(id) if center.agents.get(id).is_some_and(|it| it.is_bot));
-        Self { who, is_bot, has_team_reading: center.has_team_reading() }
+    pub fn new(center: &Center, principal: &'a Principal) -> Self {
+        let is_bot =
+            matches!(&principal.by, Actor::Staff(id) if center.agents.get(id).is_some_and(|it| it.is_bot));
+        Self { principal, is_bot, has_team_reading: center.has_team_reading() }
     }
 
     /// The rights without a configuration: an agent gets only what a bot gets too.
     #[must_use]
-    pub const fn at_least(who: &'a Principal) -> Self {
-        Self { who, is_bot: true, has_team_reading: false }
+    pub const fn at_least(principal: &'a Principal) -> Self {
+        Self { principal, is_bot: true, has_team_reading: false }
     }
 
     /// Whether the caller is a bot account.
@@ -45,7 +46,7 @@ impl<'a> Rights<'a> {
     }
 
     fn column(self, role: StaffRole) -> Option<Column> {
-        Some(match (&self.who.by, role) {
+        Some(match (&self.principal.by, role) {
             (Actor::Staff(_), StaffRole::Agent) if self.is_bot => Column::Bot,
             (Actor::Staff(_), StaffRole::Agent) if self.has_team_reading => Column::TeamAgent,
             (Actor::Staff(_), StaffRole::Agent) => Column::Agent,
@@ -61,7 +62,7 @@ impl<'a> Rights<'a> {
     /// The widest reach that any of the caller's roles has.
     #[must_use]
     pub fn reach(self, permission: Permission) -> Reach {
-        let columns = self.who.roles.iter().filter_map(|role| self.column(*role));
+        let columns = self.principal.roles.iter().filter_map(|role| self.column(*role));
         columns.map(|column| permission.reach(column)).max().unwrap_or(Reach::No)
     }
 
@@ -93,7 +94,7 @@ impl<'a> Rights<'a> {
     /// Whether the permission covers something in `unit`. `is_own` says whether it is the caller's own.
     #[must_use]
     pub fn covers(self, permission: Permission, unit: &str, is_own: bool) -> bool {
-        let is_in_unit = self.who.units.iter().any(|own| own == unit);
+        let is_in_unit = self.principal.units.iter().any(|own| own == unit);
         match self.reach(permission) {
             Reach::No => false,
             Reach::Held | Reach::Own | Reach::Open => is_in_unit && is_own,
@@ -111,7 +112,7 @@ impl<'a> Rights<'a> {
     /// The caller's account; `None` for an API key.
     #[must_use]
     pub const fn account(self) -> Option<&'a AgentId> {
-        match &self.who.by {
+        match &self.principal.by {
             Actor::Staff(agent) => Some(agent),
             Actor::Integration(_) | Actor::Party(_) | Actor::System => None,
         }
@@ -135,11 +136,11 @@ impl<'a> Rights<'a> {
     /// The identity that a session's owner gets. Owners let an admin read everything, so that role is passed on
     /// only for the operations that need to read and return no text.
     pub(super) fn principal(self, permission: Permission) -> Principal {
-        let mut who = self.who.clone();
+        let mut principal = self.principal.clone();
         if !matches!(permission, Permission::Redact | Permission::ReplayWebhook) {
-            who.roles.retain(|role| *role != StaffRole::Admin);
+            principal.roles.retain(|role| *role != StaffRole::Admin);
         }
-        who
+        principal
     }
 }
 

@@ -31,8 +31,8 @@ async fn events(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let who = caller.follower(&params)?;
-    let reader = Reader { who, session: caller.session, until: Some(caller.expires), staff: false };
+    let principal = caller.follower(&params)?;
+    let reader = Reader { principal, session: caller.session, until: Some(caller.expires), staff: false };
     stream::events_for(state.0, reader, caller.recipient, &headers, &params).await
 }
 
@@ -48,8 +48,12 @@ async fn transcript(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let reader =
-        Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
+    let reader = Reader {
+        principal: caller.principal(),
+        session: caller.session,
+        until: Some(caller.expires),
+        staff: false,
+    };
     state.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
     transcript::answer(state.0, reader, transcript::format(&headers, &params)?).await
 }

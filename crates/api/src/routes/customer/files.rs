@@ -31,7 +31,7 @@ pub(crate) fn download_route() -> Routes {
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files",
     responses((status = 200, body = FileLimits)))]
 async fn limits(state: SharedState, caller: Customer) -> Result<Json<FileLimits>, Problem> {
-    files::limits(&state, caller.who(), caller.session).await.map(Json)
+    files::limits(&state, caller.principal(), caller.session).await.map(Json)
 }
 
 /// Send a file
@@ -54,7 +54,7 @@ async fn upload(
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    receive_upload(&state, (caller.who(), caller.session), (&key, &params, &headers), body).await
+    receive_upload(&state, (caller.principal(), caller.session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -63,7 +63,7 @@ async fn upload(
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
 async fn link(state: SharedState, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
-    files::link(&state, caller.who(), caller.session, seq, None, None).await.map(Json)
+    files::link(&state, caller.principal(), caller.session, seq, None, None).await.map(Json)
 }
 
 /// Delete one of the caller's files
@@ -77,7 +77,7 @@ async fn remove(
     Event(seq): Event,
 ) -> Result<StatusCode, Problem> {
     let id = key.id(&state, None)?;
-    files::remove(&state, caller.who(), caller.session, (seq, id)).await?;
+    files::remove(&state, caller.principal(), caller.session, (seq, id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -102,7 +102,7 @@ async fn download(
 /// Stores the request body as a file of the session, for customers and staff.
 pub async fn receive_upload(
     state: &Arc<ApiState>,
-    (who, session): (Principal, SessionId),
+    (principal, session): (Principal, SessionId),
     (key, params, headers): (&Key, &Params, &HeaderMap),
     body: Body,
 ) -> Result<Response, Problem> {
@@ -113,7 +113,7 @@ pub async fn receive_upload(
     }
     let id = key.id(state, params.text("id"))?;
     let new = NewFile {
-        who,
+        principal,
         session,
         id: id.clone(),
         after: params.number("after")?,

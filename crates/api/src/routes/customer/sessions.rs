@@ -82,10 +82,10 @@ async fn create(
         has_excerpt: false,
     };
     let act = Act::Create { init: Box::new(init), customer: Some(customer), text: body.text }.normalized();
-    let who = Principal::of(by);
+    let principal = Principal::of(by);
     let receipt = match claims {
-        Some(claims) => Box::pin(begin_with_claims(&state, &who, session, id, act, claims)).await?,
-        None => begin(&state, &who, session, id, act).await?,
+        Some(claims) => Box::pin(begin_with_claims(&state, &principal, session, id, act, claims)).await?,
+        None => begin(&state, &principal, session, id, act).await?,
     };
     Ok(entered(&state, session, &receipt, stays_open(&center, service)))
 }
@@ -94,7 +94,7 @@ async fn create(
 /// 0.6.0 rejects their keys, and a session that it has created lacks them.
 async fn begin_with_claims(
     state: &ApiState,
-    who: &Principal,
+    principal: &Principal,
     session: SessionId,
     id: MessageId,
     act: Act,
@@ -104,9 +104,9 @@ async fn begin_with_claims(
     if let Act::Create { init, .. } = &mut claiming {
         init.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
     }
-    match begin(state, who, session, id.clone(), claiming).await {
+    match begin(state, principal, session, id.clone(), claiming).await {
         Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {
-            begin(state, who, session, id, act).await
+            begin(state, principal, session, id, act).await
         }
         result => result,
     }
@@ -122,14 +122,14 @@ pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, s
 /// Creates a session. `id` is derived from the normalized request.
 pub async fn begin(
     state: &ApiState,
-    who: &Principal,
+    principal: &Principal,
     session: SessionId,
     id: MessageId,
     act: Act,
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
-    let request = ActRequest { by: who.by.clone(), id, after: None, act };
-    state.sessions().ask(who.clone(), session, request).await.map_err(create_error)
+    let request = ActRequest { by: principal.by.clone(), id, after: None, act };
+    state.sessions().ask(principal.clone(), session, request).await.map_err(create_error)
 }
 
 /// The id of a creation is derived from its idempotency key, so a conflict means that the key was reused.
@@ -208,10 +208,10 @@ async fn join(
         holder: Some(holder),
     };
     // The customer has no party yet, so the system acts on the strength of the invitation.
-    let who = Principal::of(Actor::System);
+    let principal = Principal::of(Actor::System);
     // `after` 0 finds the first use of the invitation, however many events followed it.
-    let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
-    let receipt = state.sessions().ask(who, session, ask).await?;
+    let request = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
+    let receipt = state.sessions().ask(principal, session, request).await?;
     let party = receipt.party.ok_or(Code::Internal)?;
     if receipt.repeated && key.0.is_none() && !has_nick(&state, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
@@ -225,8 +225,8 @@ async fn joined_async(state: &ApiState, session: SessionId, party: PartyId) -> R
     if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
-    let who = Principal::of(Actor::Party(party));
-    Ok(is_async(state, &state.sessions().summary(who, session).await?.head.service))
+    let principal = Principal::of(Actor::Party(party));
+    Ok(is_async(state, &state.sessions().summary(principal, session).await?.head.service))
 }
 
 fn is_async(state: &ApiState, service: &str) -> bool {
@@ -242,8 +242,8 @@ pub(super) fn stays_open(center: &Center, service: &Service) -> bool {
 /// Whether the party has this nickname or has left. Without an idempotency key, only the nickname
 /// distinguishes a retry from another person.
 async fn has_nick(state: &ApiState, session: SessionId, party: PartyId, nick: &str) -> Result<bool, Problem> {
-    let who = Principal::of(Actor::Party(party));
-    let parties = state.sessions().summary(who, session).await?.parties;
+    let principal = Principal::of(Actor::Party(party));
+    let parties = state.sessions().summary(principal, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }
 
@@ -251,7 +251,7 @@ async fn has_nick(state: &ApiState, session: SessionId, party: PartyId, nick: &s
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
 async fn show(state: SharedState, caller: Customer) -> Result<Response, Problem> {
-    let summary = state.sessions().summary(caller.who(), caller.session).await?;
+    let summary = state.sessions().summary(caller.principal(), caller.session).await?;
     let mut status = SessionStatus::new(caller.session, &summary, false);
     status.identity_hash =
         summary.identity_hash().filter(|_| caller.party == PartyId(1) && !caller.is_resumed);
@@ -273,7 +273,7 @@ async fn renew(
         let (claim, _) = state.signer.open(token, state.runtime.patient())?;
         return super::notifications::resumed(&state, caller.session, caller.party, &claim).await;
     }
-    let summary = state.sessions().summary(caller.who(), caller.session).await?;
+    let summary = state.sessions().summary(caller.principal(), caller.session).await?;
     let receipt = Receipt {
         seq: summary.seq,
         at: state.runtime.now(),
@@ -345,7 +345,7 @@ async fn continue_closed(
 #[utoipa::path(post, path = "/v1/sessions/{session}/follow-up", tag = "sessions",
     responses((status = 201, body = Entered), (status = 204, description = "Nobody has replied")))]
 async fn follow_up(state: SharedState, caller: Customer) -> Result<Response, Problem> {
-    let head = state.sessions().summary(caller.who(), caller.session).await?.head;
+    let head = state.sessions().summary(caller.principal(), caller.session).await?.head;
     let own = head.follow_up.filter(|entry| entry.customer == Some(caller.party) && !caller.is_resumed);
     let Some(session) = own.and_then(|entry| entry.replied_in) else {
         return Ok(StatusCode::NO_CONTENT.into_response());

@@ -32,7 +32,7 @@ async fn socket(
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let from = params.from()?;
     let peer = Peer {
-        who: caller.follower(&params)?,
+        principal: caller.follower(&params)?,
         only: Some(caller.session),
         agent: None,
         grant: None,

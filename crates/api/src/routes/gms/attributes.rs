@@ -41,7 +41,7 @@ fn related(attributes: &Value) -> Option<u64> {
 
 /// Interprets `text` as an answer to the question at position `index`.
 async fn answer(state: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
-    let page = match state.sessions().page(chat.who(), chat.session, position::seen(index), 1).await {
+    let page = match state.sessions().page(chat.principal(), chat.session, position::seen(index), 1).await {
         Err(RequestError::Rejected(_)) => return Ok(None),
         page => page?,
     };

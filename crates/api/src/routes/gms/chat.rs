@@ -62,7 +62,7 @@ impl Chat {
     }
 
     /// The customer's identity for the router.
-    pub const fn who(&self) -> Principal {
+    pub const fn principal(&self) -> Principal {
         Principal::of(Actor::Party(self.party))
     }
 
@@ -100,7 +100,7 @@ impl Chat {
 
     /// A response with only the newest event that has a GMS representation.
     pub async fn newest(&self, state: &Arc<ApiState>) -> Result<Answer, Problem> {
-        let last = state.sessions().summary(self.who(), self.session).await?.seq;
+        let last = state.sessions().summary(self.principal(), self.session).await?.seq;
         let mut back = 16;
         loop {
             let from = Seq(last.0.saturating_sub(back));
@@ -125,7 +125,7 @@ impl Chat {
 
     /// A response with the chat's current state and no events.
     pub async fn standing(&self, state: &Arc<ApiState>) -> Result<Answer, Problem> {
-        let summary = state.sessions().summary(self.who(), self.session).await?;
+        let summary = state.sessions().summary(self.principal(), self.session).await?;
         let chat_ended =
             summary.head.ended.is_some() || !summary.parties.iter().any(|party| party.id == self.party);
         Ok(Answer { chat_ended, ..self.answer(position::after(summary.seq)) })
@@ -138,7 +138,7 @@ impl Chat {
 
     /// The events after `from`, and their authors.
     pub async fn page(&self, state: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
-        let page = state.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
+        let page = state.sessions().page(self.principal(), self.session, from, PAGE_EVENTS).await?;
         Ok(paging::fit(page))
     }
 }

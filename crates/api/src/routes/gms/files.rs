@@ -49,7 +49,7 @@ impl OfFile {
 
 /// The upload limits, as a synthetic event that is not part of the transcript.
 pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Problem> {
-    let limits = files::limits(state, chat.who(), chat.session).await?;
+    let limits = files::limits(state, chat.principal(), chat.session).await?;
     let mut answer = chat.standing(state).await?;
     let last = position::seen(answer.next_position);
     answer.messages.push(Cast::default().file_limits(last, state.runtime.now(), user_data(&limits)));
@@ -69,13 +69,13 @@ pub async fn perform(
     match what {
         OfFile::Upload => upload(state, chat, form, key, headers, body).await.map(Answer::into_response),
         OfFile::Download(seq) => {
-            let link = files::link(state, chat.who(), chat.session, seq, None, None).await?;
+            let link = files::link(state, chat.principal(), chat.session, seq, None, None).await?;
             let token = link.url.rsplit('/').next().unwrap_or_default();
             files::download(state, token, headers, &Params::default()).await
         }
         OfFile::Delete(seq) => {
             let id = key.id(state, None)?;
-            files::remove(state, chat.who(), chat.session, (seq, id)).await?;
+            files::remove(state, chat.principal(), chat.session, (seq, id)).await?;
             Ok(chat.standing(state).await?.into_response())
         }
     }
@@ -99,7 +99,7 @@ async fn upload(
     let declared = headers.get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
     let at_least = declared.unwrap_or(0_u64).saturating_sub(WIRE_BYTES as u64);
     let new = NewFile {
-        who: chat.who(),
+        principal: chat.principal(),
         session: chat.session,
         id: key.id(state, None)?,
         after: None,

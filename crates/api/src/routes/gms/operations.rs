@@ -104,8 +104,8 @@ pub async fn begin(
     let by = init.creator.clone();
     let id = key.create(&(&nick, &init.contact, &init.data));
     let act = Act::Create { init: Box::new(init), customer: Some(nick), text: None }.normalized();
-    let who = Principal::of(by);
-    let receipt = begin_session(state, &who, session, id, act).await?;
+    let principal = Principal::of(by);
+    let receipt = begin_session(state, &principal, session, id, act).await?;
     let chat = Chat::begun(state, session, receipt.party.unwrap_or(PartyId(1)));
     super::push::register(state, &chat, form).await?;
     let answer = chat.read(state, 1).await?;
@@ -262,8 +262,9 @@ async fn read(state: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Resu
 /// Sends a typing indicator. Errors are ignored, because a lost indicator is harmless.
 async fn send_typing(state: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
     let act = Act::Typing { on, preview: preview.map(str::to_owned) };
-    let ask = ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), after: None, act };
-    let _ = state.sessions().ask(chat.who(), chat.session, ask).await;
+    let request =
+        ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), after: None, act };
+    let _ = state.sessions().ask(chat.principal(), chat.session, request).await;
 }
 
 /// Stores an act exactly once. Without an idempotency key, a request counts as a duplicate if the same
@@ -312,8 +313,8 @@ async fn write_once(
 }
 
 async fn ask(state: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
-    let ask = ActRequest { by: Actor::Party(chat.party), id, after: None, act: act.clone() };
-    state.sessions().ask(chat.who(), chat.session, ask).await
+    let request = ActRequest { by: Actor::Party(chat.party), id, after: None, act: act.clone() };
+    state.sessions().ask(chat.principal(), chat.session, request).await
 }
 
 /// The content that distinguishes one message from another; `None` for acts that are safe to repeat.

@@ -53,8 +53,8 @@ impl Sender {
 impl Play<'_> {
     /// Receives `NICK: words` as an email, if the nickname is the sender's.
     pub(super) fn receive_email(&mut self, line: &str) -> Option<Result<(), String>> {
-        let (who, text) = line.split_once(": ")?;
-        let mut event = self.sender.as_ref().filter(|it| it.0.nick.as_deref() == Some(who))?.0.clone();
+        let (speaker, text) = line.split_once(": ")?;
+        let mut event = self.sender.as_ref().filter(|it| it.0.nick.as_deref() == Some(speaker))?.0.clone();
         event.kind = ChannelEventKind::Message(ChannelMessage {
             text: unfold(text),
             files: Vec::new(),

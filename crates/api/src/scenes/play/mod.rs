@@ -287,8 +287,8 @@ impl<'a> Play<'a> {
 
     /// Whether a line is a bot's response.
     fn is_answer(&self, what: &str) -> bool {
-        let who = what.split([':', ' ']).next().unwrap_or_default();
-        self.center.bots.contains_key(who)
+        let speaker = what.split([':', ' ']).next().unwrap_or_default();
+        self.center.bots.contains_key(speaker)
     }
 
     /// Sends an empty response to each pending bot request that the scene does not answer.
@@ -309,8 +309,8 @@ impl<'a> Play<'a> {
 
     /// Applies the response of an external system: `faq: words => result`, `crm answers system.tier=gold` or
     /// `crm refuses`.
-    fn respond_externally(&mut self, who: &str, rest: &str) -> Result<(), String> {
-        let open = self.open().ok_or_else(|| format!("no request to `{who}` is pending"))?;
+    fn respond_externally(&mut self, speaker: &str, rest: &str) -> Result<(), String> {
+        let open = self.open().ok_or_else(|| format!("no request to `{speaker}` is pending"))?;
         let act = match open {
             OutboundId::Turn(party, seq) => {
                 let reply = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
@@ -327,7 +327,9 @@ impl<'a> Play<'a> {
                 let result = match verb {
                     "answers" => "ok",
                     "refuses" => "refused",
-                    _ => return Err(format!("expected `{who} answers KEY=VALUE` or `{who} refuses`")),
+                    _ => {
+                        return Err(format!("expected `{speaker} answers KEY=VALUE` or `{speaker} refuses`"));
+                    }
                 };
                 let keep = super::scene::pairs(values)?.into_iter().collect();
                 Act::Answer { seq, result: result.to_owned(), keep }
@@ -351,24 +353,25 @@ impl<'a> Play<'a> {
         if let Some(received) = self.receive_email(what) {
             return received;
         }
-        if let Some((who, text)) = what.split_once(": ")
-            && let Some(by) = self.party(who)
+        if let Some((speaker, text)) = what.split_once(": ")
+            && let Some(by) = self.party(speaker)
         {
             return self.ask(by, Act::say(unfold(text), Audience::All));
         }
-        let (who, verb) = what.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
+        let (speaker, verb) = what.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
         let (verb, rest) = verb.split_once(' ').unwrap_or((verb, ""));
-        if who == "queue" {
+        if speaker == "queue" {
             return self.queue(verb, rest);
         }
-        if (who, verb) == ("contact", "identified") {
+        if (speaker, verb) == ("contact", "identified") {
             return self.link_contact(rest);
         }
-        if let (Some(by), "leaves") = (self.party(who), verb) {
+        if let (Some(by), "leaves") = (self.party(speaker), verb) {
             return self
                 .ask(by, Act::Leave { then: holdfast_conversation::session::event::AfterLeave::Keep });
         }
-        let (agent, _) = self.center.agent(who).ok_or_else(|| format!("unknown participant `{who}`"))?;
+        let (agent, _) =
+            self.center.agent(speaker).ok_or_else(|| format!("unknown participant `{speaker}`"))?;
         self.agent(agent.clone(), verb, rest)
     }
 

@@ -159,8 +159,8 @@ impl Oracle {
     }
 
     /// Checks and records an event that a reader received after seq `after`.
-    pub fn shown(&self, (id, who): (SessionId, &Principal), after: Seq, event: &Arc<Event>) {
-        let level = if who.roles.is_empty() { Level::Customer } else { Level::Staff };
+    pub fn shown(&self, (id, principal): (SessionId, &Principal), after: Seq, event: &Arc<Event>) {
+        let level = if principal.roles.is_empty() { Level::Customer } else { Level::Staff };
         let found = self.with(id, |session| {
             let mut found = Vec::new();
             found.extend(order::shown(after, event));

@@ -103,8 +103,8 @@ impl Agent {
             // action.
             _ => format!("{what}-{of}"),
         };
-        let who = staff(self.name);
-        let ask = ask(&who, (&id, None), act);
-        self.ground.retry_until_final(&who, session, &ask).await;
+        let principal = staff(self.name);
+        let ask = ask(&principal, (&id, None), act);
+        self.ground.retry_until_final(&principal, session, &ask).await;
     }
 }

@@ -17,14 +17,14 @@ use crate::net::Node;
 const PLACES: usize = 1_024;
 
 /// Spawns a follower.
-pub fn begin(ground: &ClientEnv, who: Principal, session: SessionId) {
-    let follower = Follower { ground: ground.person(), who, session, last: 0 };
+pub fn begin(ground: &ClientEnv, principal: Principal, session: SessionId) {
+    let follower = Follower { ground: ground.person(), principal, session, last: 0 };
     ground.spawn(follower.live());
 }
 
 struct Follower {
     ground: ClientEnv,
-    who: Principal,
+    principal: Principal,
     session: SessionId,
     last: u64,
 }
@@ -56,16 +56,17 @@ impl Follower {
     async fn connect(&mut self, node: &Node) -> End {
         let (mailbox, inbox) = Mailbox::open(PLACES);
         let router = node.router.clone();
-        let who = self.who.clone();
+        let principal = self.principal.clone();
         let session = self.session;
         let from = Seq(self.last);
         let to = mailbox.clone();
-        let attached = node.process.within(async move { router.attach(who, session, from, to).await }).await;
+        let attached =
+            node.process.within(async move { router.attach(principal, session, from, to).await }).await;
         let end = match attached {
             Some(Ok(_)) => self.hear(inbox).await,
             Some(Err(RequestError::Behind)) => self.page(node).await,
             Some(Err(error)) if !super::is_retryable(&error) => {
-                self.ground.oracle.unreadable(self.session, &self.who, Seq(self.last), &error);
+                self.ground.oracle.unreadable(self.session, &self.principal, Seq(self.last), &error);
                 End::Over
             }
             Some(Err(_)) | None => End::Again,
@@ -105,10 +106,10 @@ impl Follower {
     /// Reads a page of events.
     async fn page(&mut self, node: &Node) -> End {
         let router = node.router.clone();
-        let who = self.who.clone();
+        let principal = self.principal.clone();
         let session = self.session;
         let from = Seq(self.last);
-        let page = node.process.within(async move { router.page(who, session, from, 50).await }).await;
+        let page = node.process.within(async move { router.page(principal, session, from, 50).await }).await;
         let Some(Ok(page)) = page else { return End::Again };
         for event in &page.events {
             self.shown(event);
@@ -118,7 +119,7 @@ impl Follower {
     }
 
     fn shown(&mut self, event: &Arc<holdfast_core::session::event::Event>) {
-        self.ground.oracle.shown((self.session, &self.who), Seq(self.last), event);
+        self.ground.oracle.shown((self.session, &self.principal), Seq(self.last), event);
         self.last = self.last.max(event.seq.0);
     }
 }

@@ -95,22 +95,22 @@ impl ClientEnv {
     /// Retries an act until its result is final. Returns `None` if the run ends first.
     pub async fn retry_until_final(
         &self,
-        who: &Principal,
+        principal: &Principal,
         session: SessionId,
         ask: &ActRequest,
     ) -> Option<Result<Receipt, RequestError>> {
         let epoch = self.log.epoch(place::shard_of_session(session, self.shards));
         let mut tries = 0_u32;
-        self.oracle.asks(session, who, ask);
+        self.oracle.asks(session, principal, ask);
         while !self.is_over() {
             self.inputs.fetch_add(1, Ordering::Relaxed);
             tries += 1;
-            let by = who.clone();
+            let by = principal.clone();
             let again = ask.clone();
             let answer = self.call(self.patience(), move |router| router.ask(by, session, again)).await;
             match answer {
                 Some(Ok(receipt)) => {
-                    self.oracle.acknowledged((session, who), ask, &receipt);
+                    self.oracle.acknowledged((session, principal), ask, &receipt);
                     let now = self.log.epoch(place::shard_of_session(session, self.shards));
                     if receipt.repeated && tries > 1 && now != epoch {
                         self.coverage.see("a retry was deduplicated after a takeover");
@@ -118,7 +118,7 @@ impl ClientEnv {
                     return Some(Ok(receipt));
                 }
                 Some(Err(error)) if !is_retryable(&error) => {
-                    self.oracle.rejected((session, who), ask, &error);
+                    self.oracle.rejected((session, principal), ask, &error);
                     return Some(Err(error));
                 }
                 Some(Err(_)) | None => self.pause((5, 300)).await,

@@ -34,11 +34,15 @@ async fn decline_the_rest(ground: &ClientEnv, session: SessionId) -> Option<()> 
 }
 
 /// Reads a conversation to its end. Returns that position, and the last step of an action that the reader saw.
-async fn read(ground: &ClientEnv, who: Principal, session: SessionId) -> Option<(Seq, Option<ActionEvent>)> {
+async fn read(
+    ground: &ClientEnv,
+    principal: Principal,
+    session: SessionId,
+) -> Option<(Seq, Option<ActionEvent>)> {
     let (mut from, mut last) = (Seq(0), None);
     while !ground.is_over() {
-        let who = who.clone();
-        match ground.call(5_000, move |router| router.page(who, session, from, 50)).await {
+        let principal = principal.clone();
+        match ground.call(5_000, move |router| router.page(principal, session, from, 50)).await {
             Some(Ok(page)) => {
                 for event in &page.events {
                     if let EventKind::Action(action) = &event.what {
@@ -58,9 +62,9 @@ async fn read(ground: &ClientEnv, who: Principal, session: SessionId) -> Option<
 }
 
 async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
-    let send = async |who: Principal, id: String, act: Act| {
-        let request = ask(&who, (&id, None), act);
-        ground.retry_until_final(&who, session, &request).await?.ok()
+    let send = async |principal: Principal, id: String, act: Act| {
+        let request = ask(&principal, (&id, None), act);
+        ground.retry_until_final(&principal, session, &request).await?.ok()
     };
     send(customer(), "create".into(), create_act("shop")).await?;
     super::follower::begin(ground, words::auditor(), session);

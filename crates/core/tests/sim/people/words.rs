@@ -166,6 +166,6 @@ pub fn message(text: &str, audience: Audience) -> Act {
 }
 
 /// Builds a request with this id. `after` is the last seq that the sender knows.
-pub fn ask(who: &Principal, (id, after): (&str, Option<u64>), act: Act) -> ActRequest {
-    ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act }
+pub fn ask(principal: &Principal, (id, after): (&str, Option<u64>), act: Act) -> ActRequest {
+    ActRequest { by: principal.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act }
 }

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 use super::{Message, answers, calls, down, feeds, notes, streams};
 use crate::api::request::Request;
 use crate::wire::frame::{chunk, message};
-use crate::wire::{Answer, Down, Feed, Open, PeerNote, Up, Writer};
+use crate::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner, Writer};
 
 /// A decoded message is hardly larger than its input; only the encodings of numbers and maps may grow.
 #[track_caller]
@@ -134,8 +134,8 @@ fn errors_name_their_cause() {
     names_the_cause::<Request>();
     names_the_cause::<Answer>();
     names_the_cause::<Open>();
-    names_the_cause::<Up>();
-    names_the_cause::<Down>();
+    names_the_cause::<ToOwner>();
+    names_the_cause::<FromOwner>();
     names_the_cause::<PeerNote>();
     names_the_cause::<Feed>();
 }
@@ -161,7 +161,7 @@ fn actor_and_audience_have_no_default() {
         head.u64(7, 1);
         head.nested(8, ask);
     });
-    assert_eq!(Up::decode(&to_whom), Err(DecodeError::Missing(11)));
+    assert_eq!(ToOwner::decode(&to_whom), Err(DecodeError::Missing(11)));
 }
 
 /// Heads that declare the largest possible lengths, without the content.
@@ -182,7 +182,7 @@ fn a_declared_length_allocates_nothing() {
     assert_eq!(Answer::decode(&endless(&[1, 6, 12], 0x9b)), Err(DecodeError::Row));
     assert_eq!(PeerNote::decode(&endless(&[1, 7, 3, 0x61, 0x61, 11], 0x9b)), Err(DecodeError::Row));
     assert_eq!(Open::decode(&endless(&[1, 2, 5, 0x61, 0x61, 6], 0x7b)), Err(DecodeError::Row));
-    assert_eq!(Up::decode(&endless(&[1, 2, 9], 0xbb)), Err(DecodeError::Row));
+    assert_eq!(ToOwner::decode(&endless(&[1, 2, 9], 0xbb)), Err(DecodeError::Row));
     // A page that claims the largest possible number of events.
     let page = message(|head| {
         head.u64(1, 2);
@@ -198,8 +198,8 @@ fn reads_all(bytes: &[u8]) {
     assert_bounded::<Request>(bytes);
     assert_bounded::<Answer>(bytes);
     assert_bounded::<Open>(bytes);
-    assert_bounded::<Up>(bytes);
-    assert_bounded::<Down>(bytes);
+    assert_bounded::<ToOwner>(bytes);
+    assert_bounded::<FromOwner>(bytes);
     assert_bounded::<PeerNote>(bytes);
     assert_bounded::<Feed>(bytes);
 }

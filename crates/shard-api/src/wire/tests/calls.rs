@@ -28,11 +28,12 @@ fn call() -> impl Strategy<Value = Request> {
             (any::<bool>(), option::of(text())).prop_map(|(ready, reason)| AgentAct::State { ready, reason }),
         ];
     prop_oneof![
-        6 => (who(), session(), ask())
-            .prop_map(|(who, session, ask)| Request::Change { who, session, ask }),
-        1 => (who(), session(), seq(), any::<usize>())
-            .prop_map(|(who, session, from, limit)| Request::Page { who, session, from, limit }),
-        1 => (who(), session()).prop_map(|(who, session)| Request::Summary { who, session }),
+        6 => (principal(), session(), ask())
+            .prop_map(|(principal, session, request)| Request::Change { principal, session, request }),
+        1 => (principal(), session(), seq(), any::<usize>())
+            .prop_map(|(principal, session, from, limit)| Request::Page { principal, session, from, limit }),
+        1 => (principal(), session())
+            .prop_map(|(principal, session)| Request::Summary { principal, session }),
         2 => (agent(), id(), act.boxed()).prop_map(|(agent, id, act)| Request::ChangeAgent { agent, id, act }),
         1 => agent().prop_map(|agent| Request::AgentSummary { agent }),
         1 => session().prop_map(|session| Request::QueuePosition { session }),
@@ -74,14 +75,14 @@ fn an_import() -> RecordImport {
 
 /// One of each request and of each act.
 pub(super) fn samples() -> Vec<(String, Request)> {
-    let asked = |ask| Request::Change { who: a_customer(), session: SESSION, ask };
+    let asked = |request| Request::Change { principal: a_customer(), session: SESSION, request };
     let agent = |act| Request::ChangeAgent { agent: ann(), id: MessageId("s-1".into()), act };
     let marker = Some(Marker { events: 9, files: 2 });
     let stub = Some(Stub::default());
     let erasure = ErasureRequest { journal: JournalId::Session(SESSION), marker, stub };
     let calls = [
-        ("page", Request::Page { who: a_customer(), session: SESSION, from: Seq(7), limit: 500 }),
-        ("summary", Request::Summary { who: a_supervisor(), session: SESSION }),
+        ("page", Request::Page { principal: a_customer(), session: SESSION, from: Seq(7), limit: 500 }),
+        ("summary", Request::Summary { principal: a_supervisor(), session: SESSION }),
         ("agent", Request::AgentSummary { agent: ann() }),
         ("position", Request::QueuePosition { session: SESSION }),
         ("wait-report", Request::WaitReport { session: SESSION }),
@@ -106,21 +107,21 @@ pub(super) fn samples() -> Vec<(String, Request)> {
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
     let calls = calls.chain(super::contacts::requests());
-    let asks = asks().into_iter().map(|(name, ask)| (name, asked(ask)));
+    let asks = asks().into_iter().map(|(name, request)| (name, asked(request)));
     asks.chain(calls.map(|(name, call)| (name.to_owned(), call))).collect()
 }
 
 #[test]
 fn every_variant_has_a_sample() {
     let requests = asks();
-    let acts = || requests.iter().map(|(_, ask)| &ask.act);
+    let acts = || requests.iter().map(|(_, request)| &request.act);
     let notices =
         acts().filter_map(|act| if let Act::Notice { notice, .. } = act { Some(notice) } else { None });
     assert_covers::<Peer, Act>(acts());
     assert_covers::<Peer, Notice>(notices);
     assert_covers::<Peer, AgentAct>(agent_acts().iter().map(|(_, act)| act));
     assert_covers::<Peer, Request>(samples().iter().map(|(_, call)| call));
-    covers(BYS, asks().iter().map(|(_, ask)| by_kind(&ask.by)));
+    covers(BYS, asks().iter().map(|(_, request)| by_kind(&request.by)));
 }
 
 #[test]

@@ -11,21 +11,21 @@ use super::leaves::*;
 use super::rejections::why;
 use super::{covers, kinds, round_trips};
 use crate::api::{Delivery, Original, RequestError};
-use crate::wire::{Down, PeerError};
+use crate::wire::{FromOwner, PeerError};
 
-kinds!(kind, KINDS, Down, {
-    Down::Attached(_) => "attached",
-    Down::Answer { result: Ok(_), .. } => "answer",
-    Down::Answer { result: Err(_), .. } => "answer-refused",
-    Down::Event(_) => "event",
-    Down::Typing { .. } => "typing",
-    Down::Ended { .. } => "ended",
-    Down::Agent(_) => "agent",
-    Down::Opened => "opened",
-    Down::AgentEnded => "agent-ended",
-    Down::Rejected(_) => "refused",
-    Down::Original(_) => "original",
-    Down::Alert(_) => "alert",
+kinds!(kind, KINDS, FromOwner, {
+    FromOwner::Attached(_) => "attached",
+    FromOwner::Answer { result: Ok(_), .. } => "answer",
+    FromOwner::Answer { result: Err(_), .. } => "answer-refused",
+    FromOwner::Event(_) => "event",
+    FromOwner::Typing { .. } => "typing",
+    FromOwner::Ended { .. } => "ended",
+    FromOwner::Agent(_) => "agent",
+    FromOwner::Opened => "opened",
+    FromOwner::AgentEnded => "agent-ended",
+    FromOwner::Rejected(_) => "refused",
+    FromOwner::Original(_) => "original",
+    FromOwner::Alert(_) => "alert",
 });
 
 kinds!(delivery_kind, DELIVERIES, Delivery, {
@@ -40,25 +40,25 @@ kinds!(delivery_kind, DELIVERIES, Delivery, {
     Delivery::Alert(_) => "alert",
 });
 
-fn down() -> impl Strategy<Value = Down> {
+fn down() -> impl Strategy<Value = FromOwner> {
     let result = prop_oneof![receipt().prop_map(Ok), why().boxed().prop_map(Err)];
     let preview = option::of(text().prop_map(Into::into));
     prop_oneof![
-        seq().prop_map(Down::Attached),
-        (any::<u64>(), result).prop_map(|(tag, result)| Down::Answer { tag, result }),
-        event().boxed().prop_map(|event| Down::event(&event)),
-        (party_id(), any::<bool>(), preview).prop_map(|(party, on, preview)| Down::Typing {
+        seq().prop_map(FromOwner::Attached),
+        (any::<u64>(), result).prop_map(|(tag, result)| FromOwner::Answer { tag, result }),
+        event().boxed().prop_map(|event| FromOwner::event(&event)),
+        (party_id(), any::<bool>(), preview).prop_map(|(party, on, preview)| FromOwner::Typing {
             party,
             agent: None,
             on,
             preview
         }),
-        any::<bool>().prop_map(|resume| Down::Ended { resume }),
-        agent_event().boxed().prop_map(Down::Agent),
-        Just(Down::Opened),
-        Just(Down::AgentEnded),
-        why().boxed().prop_map(Down::Rejected),
-        (seq(), time(), text()).prop_map(|(seq, until, text)| Down::Original(Original {
+        any::<bool>().prop_map(|resume| FromOwner::Ended { resume }),
+        agent_event().boxed().prop_map(FromOwner::Agent),
+        Just(FromOwner::Opened),
+        Just(FromOwner::AgentEnded),
+        why().boxed().prop_map(FromOwner::Rejected),
+        (seq(), time(), text()).prop_map(|(seq, until, text)| FromOwner::Original(Original {
             seq,
             until,
             text: text.into()
@@ -71,21 +71,21 @@ fn an_original() -> Original {
 }
 
 /// One of each kind.
-pub(super) fn samples() -> Vec<(String, Down)> {
+pub(super) fn samples() -> Vec<(String, FromOwner)> {
     let rejected = || PeerError::NotOwner { epoch: Epoch::new(2, 9) };
     let samples = [
-        Down::Attached(Seq(41)),
-        Down::Answer { tag: 300, result: Ok(a_receipt()) },
-        Down::Answer { tag: 301, result: Err(rejected()) },
-        Down::event(&an_event()),
-        Down::Typing { party: PartyId(2), agent: None, on: true, preview: Some("hel".into()) },
-        Down::Ended { resume: true },
-        Down::Agent(an_agent_event()),
-        Down::Opened,
-        Down::AgentEnded,
-        Down::Rejected(rejected()),
-        Down::Original(an_original()),
-        Down::Alert(an_alert().into()),
+        FromOwner::Attached(Seq(41)),
+        FromOwner::Answer { tag: 300, result: Ok(a_receipt()) },
+        FromOwner::Answer { tag: 301, result: Err(rejected()) },
+        FromOwner::event(&an_event()),
+        FromOwner::Typing { party: PartyId(2), agent: None, on: true, preview: Some("hel".into()) },
+        FromOwner::Ended { resume: true },
+        FromOwner::Agent(an_agent_event()),
+        FromOwner::Opened,
+        FromOwner::AgentEnded,
+        FromOwner::Rejected(rejected()),
+        FromOwner::Original(an_original()),
+        FromOwner::Alert(an_alert().into()),
     ];
     samples.map(|down| (kind(&down).to_owned(), down)).into()
 }
@@ -115,25 +115,25 @@ fn a_delivery_round_trips() {
     for delivery in deliveries() {
         // `Delivery` has no `PartialEq`, and its `Debug` output omits text, so compare the encodings too.
         let printed = format!("{delivery:?}");
-        let encoded = Down::from(delivery).encode();
-        let after = Down::decode(&encoded).unwrap().into_delivery(SESSION).unwrap().expect("a delivery");
+        let encoded = FromOwner::from(delivery).encode();
+        let after = FromOwner::decode(&encoded).unwrap().into_delivery(SESSION).unwrap().expect("a delivery");
         assert_eq!(format!("{after:?}"), printed);
-        assert_eq!(Down::from(after).encode(), encoded);
+        assert_eq!(FromOwner::from(after).encode(), encoded);
     }
 }
 
 #[test]
 fn the_response_to_an_opening_is_not_a_delivery() {
-    assert!(Down::Attached(Seq(1)).into_delivery(SESSION).unwrap().is_none());
-    assert!(Down::Rejected(PeerError::Stale { seq: Seq(1) }).into_delivery(SESSION).unwrap().is_none());
+    assert!(FromOwner::Attached(Seq(1)).into_delivery(SESSION).unwrap().is_none());
+    assert!(FromOwner::Rejected(PeerError::Stale { seq: Seq(1) }).into_delivery(SESSION).unwrap().is_none());
 }
 
 #[test]
 fn a_damaged_event_is_an_error_and_is_not_delivered() {
-    let Down::Event(body) = Down::event(&an_event()) else { panic!("an event") };
-    let cut = Down::decode(&Down::Event(body.slice(..body.len() - 1)).encode()).unwrap();
+    let FromOwner::Event(body) = FromOwner::event(&an_event()) else { panic!("an event") };
+    let cut = FromOwner::decode(&FromOwner::Event(body.slice(..body.len() - 1)).encode()).unwrap();
     assert!(cut.into_delivery(SESSION).is_err());
-    assert!(Down::Event(body.slice(..7)).into_delivery(SESSION).is_err());
+    assert!(FromOwner::Event(body.slice(..7)).into_delivery(SESSION).is_err());
 }
 
 proptest! {
@@ -144,7 +144,7 @@ proptest! {
 
     #[test]
     fn an_event_round_trips(event in event()) {
-        let delivery = Down::event(&event).into_delivery(SESSION).unwrap();
+        let delivery = FromOwner::event(&event).into_delivery(SESSION).unwrap();
         let Some(Delivery::Event { event: after, .. }) = delivery else { panic!("an event") };
         prop_assert_eq!(&*after, &event);
     }

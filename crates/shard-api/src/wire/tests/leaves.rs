@@ -75,7 +75,7 @@ pub(super) fn role() -> impl Strategy<Value = Role> {
     select(vec![Role::Customer, Role::Agent, Role::Supervisor, Role::Bot, Role::Flow, Role::System])
 }
 
-pub(super) fn who() -> impl Strategy<Value = Principal> {
+pub(super) fn principal() -> impl Strategy<Value = Principal> {
     let role = select(vec![StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin]);
     (by(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Principal {
         by,

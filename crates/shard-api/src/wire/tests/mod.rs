@@ -21,14 +21,14 @@ use holdfast_base::codec::DecodeError;
 use proptest::test_runner::TestCaseError;
 
 use crate::api::request::Request;
-use crate::wire::{Answer, Down, Feed, Open, PeerNote, Up};
+use crate::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
 
 /// The interface of all message types.
 trait Message: Sized + PartialEq + Debug {
     fn bytes(&self) -> Bytes;
     fn read(bytes: &[u8]) -> Result<Self, DecodeError>;
 
-    /// Also decodes the event that a [`Down`] contains.
+    /// Also decodes the event that a [`FromOwner`] contains.
     fn read_all(bytes: &[u8]) -> Result<Self, DecodeError> {
         Self::read(bytes)
     }
@@ -45,9 +45,9 @@ macro_rules! message {
     })+ };
 }
 
-message!(Request, Answer, Open, Up, PeerNote, Feed);
+message!(Request, Answer, Open, ToOwner, PeerNote, Feed);
 
-impl Message for Down {
+impl Message for FromOwner {
     fn bytes(&self) -> Bytes {
         self.encode()
     }

@@ -6,47 +6,49 @@ use proptest::prelude::*;
 use super::asks::{ask, asks};
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
-use crate::wire::{Open, Up};
+use crate::wire::{Open, ToOwner};
 
 kinds!(open_kind, OPENS, Open, {
     Open::Session { .. } => "open-session",
     Open::Agent { .. } => "open-agent",
 });
 
-kinds!(up_kind, UPS, Up, {
-    Up::Submit { .. } => "submit",
-    Up::Detach => "detach",
-    Up::Attach { .. } => "attach",
+kinds!(up_kind, UPS, ToOwner, {
+    ToOwner::Submit { .. } => "submit",
+    ToOwner::Detach => "detach",
+    ToOwner::Attach { .. } => "attach",
 });
 
 fn open() -> impl Strategy<Value = Open> {
     prop_oneof![
-        (who(), session()).prop_map(|(who, session)| Open::Session { who, session }),
+        (principal(), session()).prop_map(|(principal, session)| Open::Session { principal, session }),
         (agent(), text()).prop_map(|(agent, device)| Open::Agent { agent, device }),
     ]
 }
 
-fn up() -> impl Strategy<Value = Up> {
+fn up() -> impl Strategy<Value = ToOwner> {
     prop_oneof![
-        4 => (any::<u64>(), ask()).prop_map(|(tag, ask)| Up::Submit { tag, ask }),
-        1 => Just(Up::Detach),
-        1 => seq().prop_map(|from| Up::Attach { from }),
+        4 => (any::<u64>(), ask()).prop_map(|(tag, request)| ToOwner::Submit { tag, request }),
+        1 => Just(ToOwner::Detach),
+        1 => seq().prop_map(|from| ToOwner::Attach { from }),
     ]
 }
 
 /// One of each kind.
 pub(super) fn opens() -> Vec<(String, Open)> {
     let opens = [
-        Open::Session { who: a_supervisor(), session: SESSION },
+        Open::Session { principal: a_supervisor(), session: SESSION },
         Open::Agent { agent: ann(), device: "desk".into() },
     ];
     opens.map(|open| (open_kind(&open).to_owned(), open)).into()
 }
 
 /// A sample of each kind of message, and of each request.
-pub(super) fn ups() -> Vec<(String, Up)> {
-    let asks = asks().into_iter().map(|(name, ask)| (format!("submit-{name}"), Up::Submit { tag: 300, ask }));
-    let others = [("detach", Up::Detach), ("attach", Up::Attach { from: Seq(40) })];
+pub(super) fn ups() -> Vec<(String, ToOwner)> {
+    let asks = asks()
+        .into_iter()
+        .map(|(name, request)| (format!("submit-{name}"), ToOwner::Submit { tag: 300, request }));
+    let others = [("detach", ToOwner::Detach), ("attach", ToOwner::Attach { from: Seq(40) })];
     asks.chain(others.map(|(name, up)| (name.to_owned(), up))).collect()
 }
 

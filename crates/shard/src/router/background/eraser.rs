@@ -43,19 +43,19 @@ impl NodeEraser {
         if let Some(over) = self.ending(session).await? {
             return Ok(over);
         }
-        let who = Principal::of(Actor::System);
-        let ask = ActRequest {
+        let principal = Principal::of(Actor::System);
+        let request = ActRequest {
             by: Actor::System,
             id: MessageId("stop".into()),
             after: None,
             act: Act::StopForErasure,
         };
-        match (self.send)(Request::Change { who: who.clone(), session, ask }).await {
+        match (self.send)(Request::Change { principal: principal.clone(), session, request }).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::Erased)) => {}
             Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(Stopped::Empty),
             // An id without events has no service either.
             Err(error @ RequestError::Rejected(Rejection::Malformed { field: "service", .. })) => {
-                return match (self.send)(Request::Summary { session, who }).await {
+                return match (self.send)(Request::Summary { session, principal }).await {
                     Err(RequestError::Rejected(Rejection::NoSession)) => Ok(Stopped::Empty),
                     _ => Err(error),
                 };

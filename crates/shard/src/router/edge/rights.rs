@@ -34,15 +34,15 @@ impl PeerRights {
             return Ok(());
         }
         match request {
-            Request::Change { who, ask, .. } => {
-                self.ask(who, ask)?;
-                let Act::Create { init, .. } = &mut ask.act else { return Ok(()) };
+            Request::Change { principal, request: act_request, .. } => {
+                self.ask(principal, act_request)?;
+                let Act::Create { init, .. } = &mut act_request.act else { return Ok(()) };
                 let service = center.services.get(&init.service);
                 let service = service.filter(|service| service.anonymous || init.identity.is_some());
                 init.unit.clone_from(&service.ok_or(Denied("service"))?.unit);
                 Ok(())
             }
-            Request::Page { who, .. } | Request::Summary { who, .. } => customer(who),
+            Request::Page { principal, .. } | Request::Summary { principal, .. } => customer(principal),
             Request::QueuePosition { .. } | Request::Reopen { .. } | Request::Continue { .. } => Ok(()),
             Request::ChangeAgent { .. } | Request::AgentSummary { .. } => Err(Denied("agent")),
             Request::QueueStats | Request::WaitReport { .. } => Err(Denied("queues")),
@@ -64,7 +64,7 @@ impl PeerRights {
     pub(crate) fn open(self, open: &Open) -> Result<(), Denied> {
         match (self, open) {
             (Self::Node, _) => Ok(()),
-            (Self::Edge, Open::Session { who, .. }) => customer(who),
+            (Self::Edge, Open::Session { principal, .. }) => customer(principal),
             (Self::Edge, Open::Agent { .. }) => Err(Denied("agent")),
         }
     }
@@ -161,23 +161,24 @@ impl PeerRights {
 
     /// Authorizes an act, from a call or a stream. Only the session's owner knows whether the party is a
     /// customer, and it rejects any other party.
-    pub(crate) fn ask(self, who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
+    pub(crate) fn ask(self, principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
         }
-        if ask.by == who.by { Self::act_of_edge(who, ask) } else { Err(Denied("who")) }
+        if request.by == principal.by { Self::act_of_edge(principal, request) } else { Err(Denied("who")) }
     }
 
-    fn act_of_edge(who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
-        match &ask.act {
+    fn act_of_edge(principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
+        match &request.act {
             // An invited customer has no party yet, and acts with the inviter's authority.
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
-                if who.by == Actor::System && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
+                let is_allowed = principal.by == Actor::System && is_unprivileged(principal);
+                if is_allowed { Ok(()) } else { Err(Denied("who")) }
             }
             Act::Create { init, customer: Some(_), .. }
-                if init.creator == ask.by && init.reopened.is_none() && init.channel.is_none() =>
+                if init.creator == request.by && init.reopened.is_none() && init.channel.is_none() =>
             {
-                customer(who)
+                customer(principal)
             }
             // Only the node that received an upload may announce it.
             Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::is_claimed(file) => {
@@ -197,10 +198,10 @@ impl PeerRights {
             | Act::Typing { .. }
             | Act::Data { .. }
             | Act::Leave { .. }
-            | Act::Close => customer(who),
-            Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(who),
+            | Act::Close => customer(principal),
+            Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(principal),
             Act::RemoveDeliveryTarget(it) if matches!(it.kind, TargetKind::Push | TargetKind::Email) => {
-                customer(who)
+                customer(principal)
             }
             Act::Create { .. }
             | Act::Join { .. }
@@ -243,12 +244,16 @@ impl PeerRights {
     }
 }
 
-fn customer(who: &Principal) -> Result<(), Denied> {
-    if matches!(who.by, Actor::Party(_)) && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
+fn customer(principal: &Principal) -> Result<(), Denied> {
+    if matches!(principal.by, Actor::Party(_)) && is_unprivileged(principal) {
+        Ok(())
+    } else {
+        Err(Denied("who"))
+    }
 }
 
-fn is_unprivileged(who: &Principal) -> bool {
-    who.roles.is_empty() && (who.units.is_empty() || who.is_in_background)
+fn is_unprivileged(principal: &Principal) -> bool {
+    principal.roles.is_empty() && (principal.units.is_empty() || principal.is_in_background)
 }
 
 #[cfg(test)]
@@ -259,8 +264,10 @@ mod tests {
     use super::*;
 
     fn is_allowed(by: Actor, act: Act) -> bool {
-        let who = Principal::of(by.clone());
-        PeerRights::Edge.ask(&who, &ActRequest { by, id: MessageId("m".into()), after: None, act }).is_ok()
+        let principal = Principal::of(by.clone());
+        PeerRights::Edge
+            .ask(&principal, &ActRequest { by, id: MessageId("m".into()), after: None, act })
+            .is_ok()
     }
 
     #[test]

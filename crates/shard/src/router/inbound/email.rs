@@ -67,8 +67,8 @@ impl Inbox {
         &self,
         session: SessionId,
     ) -> Result<Result<Summary, Rejection>, RequestError> {
-        let who = Principal::of(Actor::System);
-        match (self.send)(Request::Summary { session, who }).await {
+        let principal = Principal::of(Actor::System);
+        match (self.send)(Request::Summary { session, principal }).await {
             Err(RequestError::Rejected(rejection)) => Ok(Err(rejection)),
             response => response?.into_summary().map(Ok),
         }

@@ -46,10 +46,10 @@ impl Inbox {
         if source.email.as_ref().is_some_and(|links| links.forwards.contains(&copy.to_string())) {
             return Ok(true);
         }
-        let who = Principal::of(Actor::System);
+        let principal = Principal::of(Actor::System);
         let (id, act) = (MessageId(format!("forward {copy}")), Act::Correct(Correction::LinkCopy { copy }));
-        let ask = ActRequest { by: Actor::System, id, after: None, act };
-        match (self.send)(Request::Change { who, session: source.id, ask }).await {
+        let request = ActRequest { by: Actor::System, id, after: None, act };
+        match (self.send)(Request::Change { principal, session: source.id, request }).await {
             Ok(_) => Ok(true),
             Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(false),
             Err(error) => Err(error),

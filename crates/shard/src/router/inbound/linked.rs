@@ -124,8 +124,9 @@ impl Inbox {
         let act = Act::Correct(Correction::Link(link));
         let request = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
         for _ in 0..STEPS_MAX {
-            let who = Principal::of(Actor::System);
-            match (self.send)(Request::Change { who, session: source, ask: request.clone() }).await {
+            let principal = Principal::of(Actor::System);
+            match (self.send)(Request::Change { principal, session: source, request: request.clone() }).await
+            {
                 Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped | Rejection::Erased)) => {}
                 // A retry would get the same rejection, and hold up the sender's later emails.
                 Ok(_) | Err(RequestError::Rejected(_) | RequestError::Quarantined) => break,

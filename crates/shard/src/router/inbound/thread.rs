@@ -101,8 +101,8 @@ impl Inbox {
     /// The source of the forward with which a thread began. Its later conversations are forwards too.
     async fn forwarded_from(&self, reopened: Option<&Reopened>) -> Result<Option<SessionId>, RequestError> {
         let Some(reopened) = reopened.filter(|_| self.book.topic().is_some()) else { return Ok(None) };
-        let who = Principal::of(Actor::System);
-        match (self.send)(Request::Summary { who, session: reopened.thread }).await {
+        let principal = Principal::of(Actor::System);
+        match (self.send)(Request::Summary { principal, session: reopened.thread }).await {
             Ok(response) => Ok(response.into_summary()?.head.forwarded_from()),
             Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(None),
             Err(error) => Err(error),
@@ -313,9 +313,9 @@ impl Inbox {
             let event = Box::new(ChannelEvent { may_wait: retries > 0, ..submission.event.clone() });
             let id = submission.id.clone();
             let act = Act::ReceiveChannelEvent(event);
-            let who = Principal::of(Actor::System);
-            let ask = ActRequest { by: Actor::System, id, after: None, act };
-            let step = match (self.send)(Request::Change { who, session, ask }).await {
+            let principal = Principal::of(Actor::System);
+            let request = ActRequest { by: Actor::System, id, after: None, act };
+            let step = match (self.send)(Request::Change { principal, session, request }).await {
                 Ok(response) if response.clone().into_receipt()?.repeated => {
                     Step::Done(Acknowledged::Duplicate(session))
                 }

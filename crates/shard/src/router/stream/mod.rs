@@ -41,7 +41,7 @@ pub(super) enum Target {
 pub(super) struct SessionStream {
     search: OwnerSearch,
     streams: Weak<Streams>,
-    who: Principal,
+    principal: Principal,
     of: Target,
     shard: u16,
     to: Mailbox,
@@ -62,7 +62,7 @@ struct State {
 
 struct Unanswered {
     tag: u64,
-    ask: ActRequest,
+    request: ActRequest,
     /// The monotonic time at which the request fails with `RequestError::Unknown`.
     until: u64,
 }
@@ -85,11 +85,11 @@ enum Route {
     /// The route leads to a local worker.
     Here(Arc<StreamReplies>),
     /// The route leads to another node.
-    There(Up),
+    There(RemoteSender),
 }
 
 /// The sending half of a stream to another node.
-struct Up {
+struct RemoteSender {
     node: Arc<str>,
     token: u128,
     next: u64,
@@ -123,7 +123,7 @@ impl SessionStream {
     pub(super) fn new(
         search: OwnerSearch,
         streams: Weak<Streams>,
-        (who, of): (Principal, Target),
+        (principal, of): (Principal, Target),
         to: Mailbox,
     ) -> Arc<Self> {
         let count = search.local_shards.count();
@@ -131,7 +131,7 @@ impl SessionStream {
             Target::Session(session) => place::shard_of_session(*session, count),
             Target::Agent(agent, _) => place::shard_of_agent(agent, count),
         };
-        Arc::new(Self { search, streams, who, of, shard, to, state: Mutex::default() })
+        Arc::new(Self { search, streams, principal, of, shard, to, state: Mutex::default() })
     }
 
     /// Whether the stream has no pending request and no subscription.
@@ -141,11 +141,11 @@ impl SessionStream {
     }
 
     /// Sends an act. Its result is delivered to the mailbox.
-    pub(super) fn submit(self: &Arc<Self>, ask: ActRequest, tag: u64) {
+    pub(super) fn submit(self: &Arc<Self>, request: ActRequest, tag: u64) {
         let now = self.search.runtime.monotonic();
         let until = now.saturating_add(limits::REQUEST_WAIT * 1_000_000);
         let mut state = self.state.lock();
-        state.unanswered.push_back(Unanswered { tag, ask, until });
+        state.unanswered.push_back(Unanswered { tag, request, until });
         self.send_on(&mut state, |stream, state| stream.send_last(state));
     }
 
@@ -181,7 +181,7 @@ impl SessionStream {
                 Target::Session(session) => self.search.local.detach(*session, &self.to),
                 Target::Agent(agent, _) => self.search.local.detach_agent(agent, &self.to),
             },
-            Route::There(_) => self.send_up(&mut state, &wire::Up::Detach),
+            Route::There(_) => self.send_up(&mut state, &wire::ToOwner::Detach),
             Route::Idle | Route::Seeking => {}
         }
         drop(state);
@@ -239,11 +239,11 @@ impl SessionStream {
     fn send_one(self: &Arc<Self>, state: &mut State, at: usize) -> bool {
         let Some(next) = state.unanswered.get(at) else { return true };
         let tag = next.tag;
-        let ask = next.ask.clone();
+        let request = next.request.clone();
         match (&state.route, &self.of) {
             (Route::Here(replies), Target::Session(session)) => {
                 let to = (replies.clone() as Arc<dyn ReplySink>, tag);
-                match self.search.local.submit((self.who.clone(), *session), ask, to) {
+                match self.search.local.submit((self.principal.clone(), *session), request, to) {
                     Ok(()) => true,
                     Err(Missed::NotOwner) => false,
                     Err(Missed::Rejected(error)) => {
@@ -257,7 +257,7 @@ impl SessionStream {
                 if at == 0 {
                     way.asked.notify_one();
                 }
-                self.send_up(state, &wire::Up::Submit { tag, ask });
+                self.send_up(state, &wire::ToOwner::Submit { tag, request });
                 true
             }
             // An agent's stream carries no requests.
@@ -282,7 +282,7 @@ impl SessionStream {
                 true
             }
             Route::There(_) => {
-                self.send_up(state, &wire::Up::Attach { from });
+                self.send_up(state, &wire::ToOwner::Attach { from });
                 true
             }
             Route::Idle | Route::Seeking => false,
@@ -292,7 +292,9 @@ impl SessionStream {
     async fn attach_here(self: Arc<Self>, from: Seq, route_number: u64) {
         let local = &self.search.local;
         let result = match &self.of {
-            Target::Session(session) => local.attach(self.who.clone(), *session, from, self.to.clone()).await,
+            Target::Session(session) => {
+                local.attach(self.principal.clone(), *session, from, self.to.clone()).await
+            }
             Target::Agent(agent, device) => {
                 let attached = local.attach_agent(agent, device.clone(), self.to.clone()).await;
                 attached.map(|()| Seq(0))
@@ -306,7 +308,7 @@ impl SessionStream {
     }
 
     /// Sends one numbered frame to the remote owner. If the frame is lost, the route is closed.
-    fn send_up(self: &Arc<Self>, state: &mut State, up: &wire::Up) {
+    fn send_up(self: &Arc<Self>, state: &mut State, up: &wire::ToOwner) {
         let Route::There(way) = &mut state.route else { return };
         let frame = StreamFrame { token: way.token, number: way.next, up: up.encode() };
         way.next += 1;

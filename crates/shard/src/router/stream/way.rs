@@ -15,7 +15,7 @@ use holdfast_shard_api::wire;
 use tokio::sync::Notify;
 
 use super::super::StreamOpen;
-use super::{Route, SessionStream, Target, Up};
+use super::{RemoteSender, Route, SessionStream, Target};
 
 impl SessionStream {
     /// Looks for a new route after the local worker has ended.
@@ -102,7 +102,9 @@ impl SessionStream {
     fn open(&self, node: &str, epoch: u64) -> Option<(BoxStream<'static, Bytes>, u128)> {
         let token = self.search.runtime.random();
         let open = match &self.of {
-            Target::Session(session) => wire::Open::Session { who: self.who.clone(), session: *session },
+            Target::Session(session) => {
+                wire::Open::Session { principal: self.principal.clone(), session: *session }
+            }
             Target::Agent(agent, device) => {
                 wire::Open::Agent { agent: agent.clone(), device: device.clone() }
             }
@@ -139,14 +141,14 @@ impl SessionStream {
                     continue;
                 }
             };
-            match wire::Down::decode(&frame) {
-                Ok(wire::Down::Opened) if route_number == 0 => {
+            match wire::FromOwner::decode(&frame) {
+                Ok(wire::FromOwner::Opened) if route_number == 0 => {
                     let mut state = self.state.lock();
                     state.route_number += 1;
                     route_number = state.route_number;
                     let over = over.clone();
                     let asked = asked.clone();
-                    let way = Up { node: node.clone(), token, next: 0, over, asked };
+                    let way = RemoteSender { node: node.clone(), token, next: 0, over, asked };
                     state.route = Route::There(way);
                     self.send_all(&mut state);
                 }
@@ -179,12 +181,12 @@ impl SessionStream {
     }
 
     /// Handles a frame from the owner. Returns false if the frame is invalid.
-    fn receive(self: &Arc<Self>, frame: wire::Down) -> bool {
+    fn receive(self: &Arc<Self>, frame: wire::FromOwner) -> bool {
         match frame {
-            wire::Down::Opened => {}
-            wire::Down::Attached(seq) => self.attached(Ok(seq)),
-            wire::Down::Rejected(why) => self.attached(Err(why.into())),
-            wire::Down::Answer { tag, result } => self.answered(tag, result.map_err(RequestError::from)),
+            wire::FromOwner::Opened => {}
+            wire::FromOwner::Attached(seq) => self.attached(Ok(seq)),
+            wire::FromOwner::Rejected(why) => self.attached(Err(why.into())),
+            wire::FromOwner::Answer { tag, result } => self.answered(tag, result.map_err(RequestError::from)),
             frame => match frame.into_delivery(self.session()) {
                 Ok(Some(delivery)) => self.deliver(delivery),
                 Ok(None) => {}

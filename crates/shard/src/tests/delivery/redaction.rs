@@ -23,7 +23,7 @@ async fn say(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
 
 async fn redact(
     node: &Node,
-    who: &Principal,
+    principal: &Principal,
     id: SessionId,
     seq: u64,
     start: u32,
@@ -31,7 +31,7 @@ async fn redact(
 ) -> Result<Receipt, RequestError> {
     let redaction = MessageRedacted::new(Seq(seq), vec![CharRange { start, end }]);
     let act = Act::Redact { redaction, audience: Audience::All };
-    node.ask(who, id, (&format!("redact-{seq}-{start}"), None, act)).await
+    node.ask(principal, id, (&format!("redact-{seq}-{start}"), None, act)).await
 }
 
 /// The text of an event, on which the owner and background readers must agree.

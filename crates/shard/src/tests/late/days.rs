@@ -52,8 +52,8 @@ fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: Session
 }
 
 /// Waits until the active list of the agent's shard has exactly these journals.
-async fn until_listed(node: &Node, who: &[JournalId]) {
-    let wanted = who.to_vec();
+async fn until_listed(node: &Node, journals: &[JournalId]) {
+    let wanted = journals.to_vec();
     until((node, shard()), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
 }
 

@@ -149,8 +149,8 @@ fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
         // in `others` is stored. By then, the claim has been sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
-        let who = customer();
-        let send = pin!(node.say(&who, open, ("m", None, "still here")));
+        let principal = customer();
+        let send = pin!(node.say(&principal, open, ("m", None, "still here")));
         let fence_checks = pin!(async {
             for other in others {
                 accepted(&node.create(other).await);

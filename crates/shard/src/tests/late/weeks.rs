@@ -55,9 +55,9 @@ impl Story {
         self.sessions.entry(session).or_default()
     }
 
-    async fn say(&mut self, node: &Node, who: &Principal, session: SessionId) {
+    async fn say(&mut self, node: &Node, principal: &Principal, session: SessionId) {
         let id = self.id();
-        let (seq, _) = accepted(&node.say(who, session, (&id, None, &id)).await);
+        let (seq, _) = accepted(&node.say(principal, session, (&id, None, &id)).await);
         self.of(session).messages.push((seq, id));
     }
 
@@ -97,10 +97,11 @@ impl Story {
     }
 
     async fn resume(&mut self, node: &Node, session: SessionId) {
-        let who = staff("ann");
+        let principal = staff("ann");
         let id = MessageId(self.id());
-        let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Pull(Pull::default()) };
-        accepted(&capacity::ask(&*node.router, who, session, request).await);
+        let request =
+            ActRequest { by: principal.by.clone(), id, after: None, act: Act::Pull(Pull::default()) };
+        accepted(&capacity::ask(&*node.router, principal, session, request).await);
         self.of(session).wakes.push(UnparkReason::Pull);
         self.reply_and_park(node, session).await;
     }

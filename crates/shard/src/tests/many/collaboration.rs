@@ -40,10 +40,10 @@ async fn start() -> (Fleet, Vec<Member>, Node, SessionId) {
 
 /// Performs an act as the API does, and retries as a client does.
 async fn perform(node: &Node, agent: &str, session: SessionId, (id, act): (&str, Act)) -> Answer {
-    let who = staff(agent);
-    let request = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: None, act };
+    let principal = staff(agent);
+    let request = ActRequest { by: principal.by.clone(), id: MessageId(id.into()), after: None, act };
     loop {
-        match capacity::ask(&*node.router, who.clone(), session, request.clone()).await {
+        match capacity::ask(&*node.router, principal.clone(), session, request.clone()).await {
             Err(RequestError::Unknown | RequestError::Busy { .. }) => {}
             answer => return answer,
         }
@@ -167,15 +167,19 @@ fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
         accepted(&here.create(id).await);
         // Both agents pass the session's check before either reserves capacity.
         let mut checked = Vec::new();
-        for who in [staff("ann"), staff("ben")] {
-            let request =
-                ActRequest { by: who.by.clone(), id: MessageId("pull".into()), after: None, act: pull().1 };
+        for principal in [staff("ann"), staff("ben")] {
+            let request = ActRequest {
+                by: principal.by.clone(),
+                id: MessageId("pull".into()),
+                after: None,
+                act: pull().1,
+            };
             let Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) =
-                here.router.ask(who.clone(), id, request.clone()).await
+                here.router.ask(principal.clone(), id, request.clone()).await
             else {
                 panic!("a valid pull asks for capacity");
             };
-            checked.push(capacity::complete(&*here.router, who, id, request, *demand));
+            checked.push(capacity::complete(&*here.router, principal, id, request, *demand));
         }
         let results = futures_util::future::join_all(checked).await;
         let lost = results.iter().position(Result::is_err).expect("one loses");

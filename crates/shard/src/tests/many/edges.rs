@@ -16,7 +16,7 @@ use holdfast_shard_api::api::nodes::{Method, Peers as _};
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
-use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
+use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
 
@@ -44,11 +44,11 @@ fn text_message(text: &str) -> Act {
 
 async fn ask(
     edge: &Edge,
-    who: Principal,
+    principal: Principal,
     id: SessionId,
     (name, act): (&str, Act),
 ) -> Result<Receipt, RequestError> {
-    edge.router.ask(who.clone(), id, asked(who.by, name, act)).await
+    edge.router.ask(principal.clone(), id, asked(principal.by, name, act)).await
 }
 
 /// Forwards a session's messages to the channel `shown`, and attaches again whenever the stream ends.
@@ -277,7 +277,7 @@ fn an_edge_cannot_make_staff_requests() {
         let opening = StreamOpen { token: 7, epoch: 0, open }.encode();
         let mut stream = edge.network.open("a", opening).expect("expected a link");
         assert!(stream.next().await.is_none(), "an edge must not get a stream to an agent's journal");
-        let up = StreamFrame { token: 7, number: 0, up: Up::Attach { from: Seq(0) }.encode() };
+        let up = StreamFrame { token: 7, number: 0, up: ToOwner::Attach { from: Seq(0) }.encode() };
         assert!(edge.network.call("a", Method::Up, up.encode(), WITHIN).await.is_err());
     });
 }
@@ -293,17 +293,23 @@ fn an_edge_can_act_only_as_a_customer() {
         let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
         let of_unit = Principal { units: vec!["demo".into()], ..customer() };
         let system = Principal { by: Actor::System, ..customer() };
-        for who in [staff("ann"), program(), system.clone(), supervisor, of_unit] {
-            let of = format!("{who:?}");
-            let by = who.by.clone();
-            let asks =
-                Request::Change { who: who.clone(), session: id, ask: asked(by, "x", text_message("x")) };
+        for principal in [staff("ann"), program(), system.clone(), supervisor, of_unit] {
+            let of = format!("{principal:?}");
+            let by = principal.by.clone();
+            let asks = Request::Change {
+                principal: principal.clone(),
+                session: id,
+                request: asked(by, "x", text_message("x")),
+            };
             rejected(&call(&edge, "a", &asks).await, &of);
-            let page = Request::Page { who: who.clone(), session: id, from: Seq(0), limit: 9 };
+            let page = Request::Page { principal: principal.clone(), session: id, from: Seq(0), limit: 9 };
             rejected(&call(&edge, "a", &page).await, &of);
-            rejected(&call(&edge, "a", &Request::Summary { who: who.clone(), session: id }).await, &of);
+            rejected(
+                &call(&edge, "a", &Request::Summary { principal: principal.clone(), session: id }).await,
+                &of,
+            );
             let opening =
-                StreamOpen { token: 8, epoch: 0, open: Open::Session { who, session: id }.encode() };
+                StreamOpen { token: 8, epoch: 0, open: Open::Session { principal, session: id }.encode() };
             assert!(
                 edge.network.open("a", opening.encode()).expect("expected a link").next().await.is_none(),
                 "{of}"
@@ -331,9 +337,9 @@ fn an_edge_can_act_only_as_a_customer() {
             (customer().by, Act::Note { text: "x".into() }),
             (customer().by, Act::Remove { party: PartyId(2) }),
         ] {
-            let who = if by == Actor::System { system.clone() } else { customer() };
+            let principal = if by == Actor::System { system.clone() } else { customer() };
             let of = format!("{act:?}");
-            let asks = Request::Change { who, session: id, ask: asked(by, "x", act) };
+            let asks = Request::Change { principal, session: id, request: asked(by, "x", act) };
             rejected(&call(&edge, "a", &asks).await, &of);
         }
         // Joining by invitation is the only act that an edge may send without a party.
@@ -427,27 +433,27 @@ fn requests_on_an_edges_stream_are_checked_too() {
         let edge = fleet.edge("dmz").await;
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
-        let open = Open::Session { who: customer(), session: id }.encode();
+        let open = Open::Session { principal: customer(), session: id }.encode();
         let mut stream = edge
             .network
             .open("a", StreamOpen { token: 9, epoch: 0, open }.encode())
             .expect("expected a link");
         let opened = stream.next().await.expect("the stream must open");
-        assert_eq!(Down::decode(&opened), Ok(Down::Opened));
+        assert_eq!(FromOwner::decode(&opened), Ok(FromOwner::Opened));
         let asks = [
             asked(Actor::Staff(ann()), "1", text_message("as another")),
             asked(Actor::System, "2", text_message("as nobody")),
             asked(customer().by, "3", Act::Accept { reservation: ReservationId(1) }),
         ];
-        for (tag, ask) in (0..).zip(asks) {
-            let up = StreamFrame { token: 9, number: tag, up: Up::Submit { tag, ask }.encode() };
+        for (tag, request) in (0..).zip(asks) {
+            let up = StreamFrame { token: 9, number: tag, up: ToOwner::Submit { tag, request }.encode() };
             edge.network
                 .call("a", Method::Up, up.encode(), WITHIN)
                 .await
                 .expect("the frame must be accepted");
             let answer: Bytes = stream.next().await.expect("the node must respond");
             let result = Err(PeerError::Rejected(Rejection::NotAllowed.into()));
-            assert_eq!(Down::decode(&answer), Ok(Down::Answer { tag, result }));
+            assert_eq!(FromOwner::decode(&answer), Ok(FromOwner::Answer { tag, result }));
         }
     });
 }

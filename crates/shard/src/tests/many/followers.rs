@@ -64,8 +64,8 @@ impl<'f> Connection<'f> {
 
     fn submit(&self, tag: u64) {
         let act = Act::say(format!("t{tag}"), Audience::All);
-        let ask = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
-        self.member.router.submit(customer(), self.id, ask, (self.mailbox.clone(), tag));
+        let request = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
+        self.member.router.submit(customer(), self.id, request, (self.mailbox.clone(), tag));
     }
 
     /// Receives deliveries until the connection has the given total numbers of responses (`answers`) and

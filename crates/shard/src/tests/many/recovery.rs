@@ -64,8 +64,8 @@ fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
             let asked =
                 taken.iter().copied().find(|id| !store_link.holds(*id)).expect("not all have a permit");
             let act = Act::say("hello", Audience::All);
-            let ask = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
-            members[0].router.submit(customer(), asked, ask, (mailbox.clone(), 7));
+            let request = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
+            members[0].router.submit(customer(), asked, request, (mailbox.clone(), 7));
             store_link.until_held(asked).await;
             store_link.hold_openings(false);
         };
@@ -193,7 +193,7 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
                 agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));
             let summaries = join_all(agents.take(30).map(|agent| members[0].router.agent(agent)));
             let owner = node(&members[0], &store);
-            let who = customer();
+            let principal = customer();
             let opening = async {
                 store_link.until_held(asked).await;
                 members[0].pass(50).await;
@@ -201,7 +201,7 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
                 store_link.hold_openings(false);
                 reads
             };
-            let sending = join(owner.say(&who, asked, ("m", None, "hello")), opening);
+            let sending = join(owner.say(&principal, asked, ("m", None, "hello")), opening);
             let (summaries, (sent, reads)) = join(summaries, sending).await;
             accepted(&sent);
             assert!(summaries.iter().all(Result::is_ok), "{summaries:?}");

@@ -31,7 +31,7 @@ use crate::worker::{Completion, Key, Worker, WorkerServices};
 pub(in crate::worker) struct Amendment {
     session: Session,
     head: RecordHead,
-    who: Principal,
+    principal: Principal,
     request: ActRequest,
     reply: Reply,
 }
@@ -81,16 +81,22 @@ impl Worker {
         let mut waiting = waiting.into_iter();
         while let Some(input) = waiting.next() {
             match input {
-                PendingInput::Session(ToSession::Act(who, request, reply))
+                PendingInput::Session(ToSession::Act(principal, request, reply))
                     if request.act.may_follow_stop() =>
                 {
-                    if !in_units(&session, &who) {
+                    if !in_units(&session, &principal) {
                         reply.give(Err(Rejection::NoSession.into()));
                         continue;
                     }
                     journals.reload(Key::Session(session.id()), waiting.collect());
                     let request = ActRequest { act: request.act.normalized(), ..request };
-                    return self.search_record(Box::new(Amendment { session, head, who, request, reply }));
+                    return self.search_record(Box::new(Amendment {
+                        session,
+                        head,
+                        principal,
+                        request,
+                        reply,
+                    }));
                 }
                 PendingInput::Session(input) => self.serve_from_record(session.clone(), head.parts, input),
                 PendingInput::Agent(_) => {}
@@ -214,14 +220,14 @@ impl Worker {
 impl Amendment {
     /// Reads what the decision needs. `stamp` is for a redacted part.
     async fn search(&mut self, services: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
-        let Self { session, head, who, request, .. } = self;
+        let Self { session, head, principal, request, .. } = self;
         let duplicate = if let Act::Redact { redaction, .. } = &request.act {
-            redaction.check(&who.by)?;
+            redaction.check(&principal.by)?;
             return redacted_parts(services, session.id(), head, redaction, stamp).await;
         } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
             channel::search_record(services, (session, head.parts), (&request.id, event)).await?
         } else {
-            recorded::original_result(services, session, head.parts, who, request).await?
+            recorded::original_result(services, session, head.parts, principal, request).await?
         };
         let service = Wanted::Service(session.service().to_owned(), session.config());
         if duplicate.is_none() && services.centers.unread_for(&service).is_some() {

@@ -96,7 +96,7 @@ pub enum AfterPublish {
 pub struct Follower {
     pub to: Mailbox,
     /// Who follows the session. For an agent's journal, this is always the system principal.
-    pub who: Principal,
+    pub principal: Principal,
     /// The last event that it had when it attached.
     pub known: Seq,
     /// What it may see; only for a session.
@@ -111,7 +111,7 @@ impl Follower {
     /// Records that its party has connected.
     pub fn note_connected(&self, presence: &mut Presence, now: Time) {
         match self.party {
-            Some(party) if self.who.is_in_background => presence.connected_in_background(party),
+            Some(party) if self.principal.is_in_background => presence.connected_in_background(party),
             Some(party) => presence.connected(party, now),
             None => {}
         }
@@ -120,7 +120,7 @@ impl Follower {
     /// Records that its party has disconnected, after it was sent the events up to `sent`.
     pub fn note_gone(&self, presence: &mut Presence, sent: Seq, now: Time) {
         match self.party {
-            Some(party) if self.who.is_in_background => presence.gone_from_background(party, now),
+            Some(party) if self.principal.is_in_background => presence.gone_from_background(party, now),
             Some(party) => {
                 presence.handed(party, sent);
                 presence.gone(party, now);
@@ -140,8 +140,8 @@ pub enum PendingInput {
 impl PendingInput {
     /// An act that the worker itself requests, and whose result it does not wait for.
     pub fn internal(by: Actor, id: MessageId, act: Act) -> Self {
-        let who = Principal::of(Actor::System);
-        Self::Session(ToSession::Act(who, ActRequest { by, id, after: None, act }, Reply::Nobody))
+        let principal = Principal::of(Actor::System);
+        Self::Session(ToSession::Act(principal, ActRequest { by, id, after: None, act }, Reply::Nobody))
     }
 
     /// Sends an error to the caller, if one is waiting.

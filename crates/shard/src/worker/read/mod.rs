@@ -34,17 +34,17 @@ use super::requests::channel::Incoming;
 use super::{Completion, Worker, shed};
 
 impl Worker {
-    pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
+    pub(super) fn query(&mut self, journal: &mut OpenJournal, principal: Principal, query: Query) {
         let center = self.services.centers.current();
-        if !has_nothing_new_for(journal, &who, &query, &center) {
+        if !has_nothing_new_for(journal, &principal, &query, &center) {
             if journal.window.published() == Seq(0) {
-                return self.query_unpublished(journal, who, query);
+                return self.query_unpublished(journal, principal, query);
             }
             if Self::must_publish_first(journal, &query) {
-                return Self::hold_query(journal, who, query);
+                return Self::hold_query(journal, principal, query);
             }
         }
-        let reader = match reader(journal, &who, &center) {
+        let reader = match reader(journal, &principal, &center) {
             Ok(reader) => reader,
             Err(rejection) => return query.reject(rejection.into()),
         };
@@ -53,13 +53,13 @@ impl Worker {
         }
         match query {
             Query::Attach { from, to, reply } => {
-                let result = self.attach(journal, who, reader, from, to);
+                let result = self.attach(journal, principal, reader, from, to);
                 let _ = reply.send(result);
             }
             Query::Page { from, limit, reply } => {
                 self.polled(
                     journal,
-                    &who,
+                    &principal,
                     Seq(from.0.saturating_add(limit.clamp(1, limits::PAGE_EVENTS) as u64)),
                 );
                 self.page(journal, reader, (from, limit), reply);
@@ -70,19 +70,19 @@ impl Worker {
                 if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
                 } else {
-                    self.send_summary(summary, &who.by, reply);
+                    self.send_summary(summary, &principal.by, reply);
                 }
             }
         }
     }
 
     /// Nothing is published: either the session is being created, or it does not exist.
-    fn query_unpublished(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
+    fn query_unpublished(&mut self, journal: &mut OpenJournal, principal: Principal, query: Query) {
         if journal.gauge.is_quarantined() {
             // None of the events that this owner could read is known to be final.
             query.reject(RequestError::Quarantined);
         } else if journal.window.last() > Seq(0) {
-            Self::hold_query(journal, who, query);
+            Self::hold_query(journal, principal, query);
         } else if query.from() > Seq(0) {
             self.reject_caller_ahead(journal, CallerAhead::Query(query));
         } else {
@@ -101,18 +101,18 @@ impl Worker {
     }
 
     /// Holds a query until the next publication.
-    fn hold_query(journal: &mut OpenJournal, who: Principal, query: Query) {
+    fn hold_query(journal: &mut OpenJournal, principal: Principal, query: Query) {
         if journal.held.len() >= limits::SESSION_HELD {
             query.reject(shed("session_queue"));
         } else {
-            journal.held.push_back(PendingInput::Session(ToSession::Query(who, query)));
+            journal.held.push_back(PendingInput::Session(ToSession::Query(principal, query)));
         }
     }
 
     fn attach(
         &mut self,
         journal: &mut OpenJournal,
-        who: Principal,
+        principal: Principal,
         reader: Reader,
         from: Seq,
         to: Mailbox,
@@ -122,7 +122,7 @@ impl Worker {
         if from > published && journal.gauge.is_quarantined() {
             return Err(Rejection::Stale { known: published }.into());
         }
-        if !journal.recent_covers(from) || needs_page_after(journal, &who, from) {
+        if !journal.recent_covers(from) || needs_page_after(journal, &principal, from) {
             return Err(RequestError::Behind);
         }
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
@@ -143,21 +143,33 @@ impl Worker {
             return Ok(published);
         }
         // Send all originals, because a resuming client does not state which ones it has.
-        journal.originals.show(session, (&who, &reader, &to), (Seq(0), published), self.time_of(journal));
+        journal.originals.show(
+            session,
+            (&principal, &reader, &to),
+            (Seq(0), published),
+            self.time_of(journal),
+        );
         let known = from.max(published);
-        self.follow(journal, who, reader, known, to);
+        self.follow(journal, principal, reader, known, to);
         Ok(known)
     }
 
-    fn follow(&mut self, journal: &mut OpenJournal, who: Principal, reader: Reader, known: Seq, to: Mailbox) {
+    fn follow(
+        &mut self,
+        journal: &mut OpenJournal,
+        principal: Principal,
+        reader: Reader,
+        known: Seq,
+        to: Mailbox,
+    ) {
         let now = self.time_of(journal);
         let Machine::Session(session, presence) = &mut journal.machine else { return };
-        let party = match &who.by {
+        let party = match &principal.by {
             Actor::Party(party) => Some(*party),
             Actor::Staff(agent) => session.party_of(agent),
             Actor::Integration(_) | Actor::System => None,
         };
-        let follower = Follower { to, who, known, reader: Some(reader), party, device: None };
+        let follower = Follower { to, principal, known, reader: Some(reader), party, device: None };
         follower.note_connected(presence, now);
         journal.followers.push(follower);
         self.tick(journal);
@@ -248,12 +260,12 @@ impl Worker {
     }
 
     /// A party who polls counts as present, and a customer as having received the page that ends at `last`.
-    fn polled(&mut self, journal: &mut OpenJournal, who: &Principal, last: Seq) {
+    fn polled(&mut self, journal: &mut OpenJournal, principal: &Principal, last: Seq) {
         let now = self.time_of(journal);
         let last = last.min(journal.readable());
         let Machine::Session(session, presence) = &mut journal.machine else { return };
-        let party = match &who.by {
-            Actor::Party(party) if who.is_in_background => {
+        let party = match &principal.by {
+            Actor::Party(party) if principal.is_in_background => {
                 presence.polled_in_background(*party, now);
                 Some(*party)
             }
@@ -308,9 +320,16 @@ impl Worker {
         if let Machine::Agent(_, presence) = &mut journal.machine {
             presence.connected(&device, now);
         }
-        let who = Principal::of(Actor::System);
+        let principal = Principal::of(Actor::System);
         let known = journal.window.published();
-        journal.followers.push(Follower { to, who, known, reader: None, party: None, device: Some(device) });
+        journal.followers.push(Follower {
+            to,
+            principal,
+            known,
+            reader: None,
+            party: None,
+            device: Some(device),
+        });
         let _ = reply.send(Ok(()));
     }
 
@@ -319,13 +338,13 @@ impl Worker {
         let rows = self.services.rows.clone();
         let id = JournalId::Session(session.id());
         match input {
-            ToSession::Query(who, query) => {
-                let reader = in_unit_reader(&session, &who, &self.services.centers.current());
+            ToSession::Query(principal, query) => {
+                let reader = in_unit_reader(&session, &principal, &self.services.centers.current());
                 match (query, reader) {
                     (query, Err(rejection)) => query.reject(rejection.into()),
                     (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Rejection::Stopped.into()))),
                     (Query::Summary(reply), Ok(reader)) => {
-                        self.send_summary(Ok(summary::of_record(&session, &reader)), &who.by, reply);
+                        self.send_summary(Ok(summary::of_record(&session, &reader)), &principal.by, reply);
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
                         let last = session.seq();
@@ -345,7 +364,9 @@ impl Worker {
             ) => {
                 self.serve_channel_event(session, parts, Incoming { by, id, event, reply });
             }
-            ToSession::Act(who, request, reply) => self.serve_retry(session, parts, (who, request, reply)),
+            ToSession::Act(principal, request, reply) => {
+                self.serve_retry(session, parts, (principal, request, reply))
+            }
             ToSession::Agent(agent, message) => self.deny_archived(&agent, &message),
             ToSession::Detach(_) => {}
         }
@@ -355,24 +376,24 @@ impl Worker {
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
 /// itself. Staff must identify by name, never as a party, because anyone with only the customer key can forge
 /// a party number. For the same reason nobody may be a channel's customer, except to rate an email.
-pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
-    match who.by {
+pub(super) fn in_units(session: &Session, principal: &Principal) -> bool {
+    match principal.by {
         Actor::Party(party) => !session.is_of_staff(party) && session.channel_party() != Some(party),
         Actor::System => true,
-        Actor::Staff(_) | Actor::Integration(_) => who.units.iter().any(|unit| unit == session.unit()),
+        Actor::Staff(_) | Actor::Integration(_) => principal.units.iter().any(|unit| unit == session.unit()),
     }
 }
 
-fn in_unit_reader(session: &Session, who: &Principal, center: &Center) -> Result<Reader, Rejection> {
-    if !in_units(session, who) {
+fn in_unit_reader(session: &Session, principal: &Principal, center: &Center) -> Result<Reader, Rejection> {
+    if !in_units(session, principal) {
         return Err(Rejection::NoSession);
     }
-    session.reader_in(center, &who.by, who.is_supervisor())
+    session.reader_in(center, &principal.by, principal.is_supervisor())
 }
 
-fn reader(journal: &OpenJournal, who: &Principal, center: &Center) -> Result<Reader, Rejection> {
+fn reader(journal: &OpenJournal, principal: &Principal, center: &Center) -> Result<Reader, Rejection> {
     let session = journal.session().ok_or(Rejection::NoSession)?;
-    Ok(in_unit_reader(session, who, center)?.as_of(journal.readable()))
+    Ok(in_unit_reader(session, principal, center)?.as_of(journal.readable()))
 }
 
 /// Whether a new follower would get none of the adopted, unpublished events. Attaching it then discloses
@@ -380,7 +401,7 @@ fn reader(journal: &OpenJournal, who: &Principal, center: &Center) -> Result<Rea
 /// nothing.
 pub(super) fn has_nothing_new_for(
     journal: &OpenJournal,
-    who: &Principal,
+    principal: &Principal,
     query: &Query,
     center: &Center,
 ) -> bool {
@@ -391,7 +412,7 @@ pub(super) fn has_nothing_new_for(
     if shown == last || *from > last || !is_open || journal.gauge.is_quarantined() {
         return false;
     }
-    let Ok(reader) = reader(journal, who, center) else { return false };
+    let Ok(reader) = reader(journal, principal, center) else { return false };
     let mut news = journal.recent.iter().rev().take_while(|recent| recent.seq > shown.max(*from));
     let is_news = |item: &Item| matches!(item, Item::Session(event) if reader.may_see(event));
     journal.recent_covers(*from) && !reader.is_over(last) && !news.any(|recent| is_news(&recent.item))

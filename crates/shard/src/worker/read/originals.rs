@@ -34,11 +34,11 @@ impl Originals {
     pub fn show(
         &self,
         session: &Session,
-        (who, reader, to): (&Principal, &Reader, &Mailbox),
+        (principal, reader, to): (&Principal, &Reader, &Mailbox),
         (from, upto): (Seq, Seq),
         now: Time,
     ) {
-        let Actor::Staff(agent) = &who.by else { return };
+        let Actor::Staff(agent) = &principal.by else { return };
         let is_here = session
             .parties()
             .any(|(party, _)| party.agent.as_ref() == Some(agent) && party.role != Role::Bot);

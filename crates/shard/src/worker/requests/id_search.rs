@@ -34,7 +34,7 @@ pub(super) enum Location {
 /// The result of searching stored events for a message id.
 pub(in crate::worker) struct IdSearch {
     key: Key,
-    who: Principal,
+    principal: Principal,
     request: ActRequest,
     reply: Reply,
     /// The event with the id, if any, and the next ones.
@@ -47,29 +47,34 @@ impl Worker {
         idempotency::differs_under(request, event, &self.services.centers.known_masks(session.service()))
     }
 
-    pub(super) fn search(&mut self, journal: &mut OpenJournal, (who, request, reply): Request, at: Location) {
+    pub(super) fn search(
+        &mut self,
+        journal: &mut OpenJournal,
+        (principal, request, reply): Request,
+        at: Location,
+    ) {
         let Machine::Session(session, _) = &journal.machine else { return };
         let services = self.services.node_services.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         let key = journal.key();
-        let authors = authors(session, &who.by, &request.by);
+        let authors = authors(session, &principal.by, &request.by);
         let service = session.service().to_owned();
         let version = session.config();
         let published = journal.window.published();
         journal.searching = true;
         self.wait(async move {
-            let wanted = reading::Wanted { ask: &request, authors: &authors };
+            let wanted = reading::Wanted { request: &request, authors: &authors };
             let mut found = find((&*services.rows, &id, &chain), at, &wanted, published).await;
             if let Some(event) = found.as_ref().ok().and_then(|events| events.first().cloned()) {
                 found = masks_for_retry(&services, &service, version, &request, &event).await.and(found);
             }
-            Completion::IdSearch(IdSearch { key, who, request, reply, found })
+            Completion::IdSearch(IdSearch { key, principal, request, reply, found })
         });
     }
 
     pub(in crate::worker) fn on_id_search(&mut self, journals: &mut Journals, search: IdSearch) {
-        let IdSearch { key, who, request, reply, found } = search;
+        let IdSearch { key, principal, request, reply, found } = search;
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&key) else { return };
         journal.searching = false;
@@ -77,7 +82,7 @@ impl Worker {
             Err(error) => reply.give(Err(error)),
             Ok(mut found) => {
                 journal.redactions().apply_shared(found.as_mut_slice());
-                self.decide_known(journal, (who, request, reply), found);
+                self.decide_known(journal, (principal, request, reply), found);
             }
         }
         self.release_held(journal);

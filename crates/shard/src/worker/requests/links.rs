@@ -32,7 +32,7 @@ impl Worker {
         matches!(request.act, Act::Turn { .. }) && request.act.has_labeled_link() && !is_answer_bot()
     }
 
-    pub(super) fn check_links(&mut self, journal: &mut OpenJournal, (who, request, reply): Request) {
+    pub(super) fn check_links(&mut self, journal: &mut OpenJournal, (principal, request, reply): Request) {
         let last = Seq(journal.window.last().0 - journal.recent.len() as u64);
         let recent = journal.recent.iter().filter_map(|recent| Self::event_at(journal, recent.seq));
         let recent: Vec<_> = recent.collect();
@@ -51,7 +51,7 @@ impl Worker {
                 check.read(&page);
             }
             check.read(&recent);
-            Completion::Links(Box::new(CheckedLinks(key, (who, check.request, reply), after >= last)))
+            Completion::Links(Box::new(CheckedLinks(key, (principal, check.request, reply), after >= last)))
         });
     }
 

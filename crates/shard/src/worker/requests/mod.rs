@@ -90,8 +90,13 @@ impl Worker {
         }
         if !Self::is_claimed(journal) {
             return match input {
-                PendingInput::Session(ToSession::Query(who, query)) => {
-                    !super::read::has_nothing_new_for(journal, who, query, &self.services.centers.current())
+                PendingInput::Session(ToSession::Query(principal, query)) => {
+                    !super::read::has_nothing_new_for(
+                        journal,
+                        principal,
+                        query,
+                        &self.services.centers.current(),
+                    )
                 }
                 // New events may be pipelined behind the claim (rule 7), and every response waits for it. A
                 // sender that is ahead of the adopted events must wait.
@@ -119,19 +124,25 @@ impl Worker {
     fn session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
         let Some(input) = self.await_earlier(journal, input) else { return };
         match input {
-            ToSession::Act(who, request, reply) => self.on_request(journal, who, request, reply),
-            ToSession::Query(who, query) => self.query(journal, who, query),
+            ToSession::Act(principal, request, reply) => self.on_request(journal, principal, request, reply),
+            ToSession::Query(principal, query) => self.query(journal, principal, query),
             ToSession::Agent(agent, message) => self.on_agent_message(journal, agent, message),
             ToSession::Detach(mailbox) => self.detach(journal, &mailbox),
         }
     }
 
-    fn on_request(&mut self, journal: &mut OpenJournal, who: Principal, request: ActRequest, reply: Reply) {
+    fn on_request(
+        &mut self,
+        journal: &mut OpenJournal,
+        principal: Principal,
+        request: ActRequest,
+        reply: Reply,
+    ) {
         let Machine::Session(session, _) = &journal.machine else { return };
         if journal.gauge.is_quarantined() {
             return reply.give(Err(RequestError::Quarantined));
         }
-        if let Err(rejection) = Self::admit(journal, &who, &request) {
+        if let Err(rejection) = Self::admit(journal, &principal, &request) {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(rejection)));
         }
         if request.after.is_some_and(|after| after > journal.window.last()) {
@@ -139,7 +150,7 @@ impl Worker {
         }
         if request.act.may_follow_stop() && session.is_ready_for_archiving() {
             // Rule A1: it waits for the record.
-            return Self::hold(journal, PendingInput::Session(ToSession::Act(who, request, reply)));
+            return Self::hold(journal, PendingInput::Session(ToSession::Act(principal, request, reply)));
         }
         let mut request = ActRequest { act: request.act.normalized(), ..request };
         if let ActRequest { by, id, act: Act::ReceiveChannelEvent(event), after: _ } = request {
@@ -151,35 +162,37 @@ impl Worker {
             place.is_some_and(|place| place.service().track_page)
         });
         if self.needs_link_check(session, &request) {
-            return self.check_links(journal, (who, request, reply));
+            return self.check_links(journal, (principal, request, reply));
         }
-        self.look_up(journal, (who, request, reply));
+        self.look_up(journal, (principal, request, reply));
     }
 
     /// Decides a request, unless it is a retry.
-    fn look_up(&mut self, journal: &mut OpenJournal, (who, request, reply): Request) {
+    fn look_up(&mut self, journal: &mut OpenJournal, (principal, request, reply): Request) {
         let Machine::Session(session, _) = &journal.machine else { return };
         match known(journal, session, &request, request.after) {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
                 Some(event) if self.needs_other_masks(session, &request, &event) => {
-                    self.search(journal, (who, request, reply), Location::Memory(event));
+                    self.search(journal, (principal, request, reply), Location::Memory(event));
                 }
-                Some(event) => self.decide_known(journal, (who, request, reply), vec![event]),
-                None => self.search(journal, (who, request, reply), Location::Store(Seq(seq.0 - 1), seq)),
+                Some(event) => self.decide_known(journal, (principal, request, reply), vec![event]),
+                None => {
+                    self.search(journal, (principal, request, reply), Location::Store(Seq(seq.0 - 1), seq))
+                }
             },
             IdLookup::Before(after) => {
                 let last = Seq(journal.ids.first().0 - 1);
-                self.search(journal, (who, request, reply), Location::Store(after, last));
+                self.search(journal, (principal, request, reply), Location::Store(after, last));
             }
         }
     }
 
     /// Rejects a caller from another unit.
-    fn admit(journal: &OpenJournal, who: &Principal, request: &ActRequest) -> Result<(), RequestError> {
+    fn admit(journal: &OpenJournal, principal: &Principal, request: &ActRequest) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         if session.phase() != Phase::NotCreated
-            && !super::read::in_units(session, who)
+            && !super::read::in_units(session, principal)
             && !session.is_email_rating(request)
         {
             return Err(Rejection::NoSession.into());
@@ -192,11 +205,11 @@ impl Worker {
     fn decide_known(
         &mut self,
         journal: &mut OpenJournal,
-        (who, request, reply): Request,
+        (principal, request, reply): Request,
         events: Vec<Arc<Event>>,
     ) {
         let Machine::Session(session, _) = &journal.machine else { return };
-        let authors = authors(session, &who.by, &request.by);
+        let authors = authors(session, &principal.by, &request.by);
         // The hash identifies the sender, even for a past party that the session has forgotten.
         let known = known(journal, session, &request, None);
         let same_sender =

@@ -18,11 +18,11 @@ impl Worker {
         &mut self,
         session: Session,
         parts: u32,
-        (who, request, reply): Request,
+        (principal, request, reply): Request,
     ) {
         let services = self.services.clone();
         self.wait(async move {
-            let found = original_result(&services, &session, parts, &who, &request).await;
+            let found = original_result(&services, &session, parts, &principal, &request).await;
             reply.give(found.and_then(|receipt| {
                 receipt.ok_or_else(|| session.rejection_after_close(&request.act).into())
             }));
@@ -36,15 +36,15 @@ pub(in crate::worker) async fn original_result(
     services: &WorkerServices,
     session: &Session,
     parts: u32,
-    who: &Principal,
+    principal: &Principal,
     request: &ActRequest,
 ) -> Result<Option<Receipt>, RequestError> {
     let rows = &*services.rows;
     let id = JournalId::Session(session.id());
-    let authors = authors(session, &who.by, &request.by);
-    let wanted = reading::Wanted { ask: request, authors: &authors };
+    let authors = authors(session, &principal.by, &request.by);
+    let wanted = reading::Wanted { request, authors: &authors };
     let found = reading::find_recorded(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
-    let Some(event) = found.filter(|_| in_units(session, who)) else { return Ok(None) };
+    let Some(event) = found.filter(|_| in_units(session, principal)) else { return Ok(None) };
     let range = (event.seq, session.seq());
     let later = reading::recorded(rows, &id, parts, range, idempotency::LATER_EVENTS).await;
     let later = later.map_err(|_| RequestError::Unknown)?.into_iter();

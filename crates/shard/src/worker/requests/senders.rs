@@ -32,8 +32,8 @@ pub fn canonical(session: &Session, by: &Actor) -> Actor {
 }
 
 /// The actors as which the sender of a request may have authored events of this session.
-pub fn authors(session: &Session, who: &Actor, by: &Actor) -> Vec<Actor> {
-    let mut names = vec![by.clone(), canonical(session, by), who.clone()];
+pub fn authors(session: &Session, sender: &Actor, by: &Actor) -> Vec<Actor> {
+    let mut names = vec![by.clone(), canonical(session, by), sender.clone()];
     let staff = names.iter().find_map(|name| match name {
         Actor::Staff(agent) => Some(agent.clone()),
         Actor::Party(_) | Actor::Integration(_) | Actor::System => None,

@@ -215,7 +215,7 @@ async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: 
         if !page.more {
             drop(page.events);
             let subscription = Subscription { cast: Cast(page.voices), from, has_ended: false };
-            let follower = Follower::new(Arc::clone(state), chat.who(), chat.session, page.next);
+            let follower = Follower::new(Arc::clone(state), chat.principal(), chat.session, page.next);
             return subscription.run(state, line, chat, follower).await;
         }
     }

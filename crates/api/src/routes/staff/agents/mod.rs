@@ -129,7 +129,11 @@ impl Drop for Attached {
     }
 }
 
-async fn snapshot<'a>(state: &Arc<ApiState>, who: &Principal, summary: &'a AgentSummary) -> AgentStatus<'a> {
+async fn snapshot<'a>(
+    state: &Arc<ApiState>,
+    principal: &Principal,
+    summary: &'a AgentSummary,
+) -> AgentStatus<'a> {
     let mut offers = Vec::new();
     let mut sessions = Vec::new();
     for (reservation, held) in &summary.held {
@@ -137,7 +141,7 @@ async fn snapshot<'a>(state: &Arc<ApiState>, who: &Principal, summary: &'a Agent
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
                 let about =
-                    jobs::about(Arc::clone(state), who.clone(), held.session, held.terms.purpose).await;
+                    jobs::about(Arc::clone(state), principal.clone(), held.session, held.terms.purpose).await;
                 offers.push(agent_side::offer(*reservation, held, about.as_ref()));
             }
             Stage::Reserved => {}

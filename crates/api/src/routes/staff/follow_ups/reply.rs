@@ -143,7 +143,7 @@ async fn prepare<'a>(
         let detail = "A reply is assigned to its sender, so an API key cannot send one.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
-    let who = caller.acting(Permission::Write)?;
+    let principal = caller.acting(Permission::Write)?;
     let id = key.id(state, None)?;
     let (body, outgoing) = match body {
         OrEmail::Json(body) => (body, None),
@@ -157,7 +157,7 @@ async fn prepare<'a>(
     let waiting_since = summary.head.follow_up_wait();
     let may_be_retry = key.0.is_some();
     let mut request =
-        Request { state, who, id, may_be_retry, start, waiting_since, silent_tags, files: None };
+        Request { state, principal, id, may_be_retry, start, waiting_since, silent_tags, files: None };
     outgoing.into_iter().for_each(|outgoing| request.send_as(outgoing));
     Ok(request)
 }

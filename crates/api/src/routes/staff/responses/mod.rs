@@ -211,13 +211,13 @@ async fn send_file(
     key: Key,
     params: Params,
 ) -> Result<Response, Problem> {
-    let who = caller.acting(Permission::Write)?;
+    let principal = caller.acting(Permission::Write)?;
     let (copy, name, bytes) = caller.response_file(params.words("response").ok_or(Code::NoFile)?).await?;
     let body = Body::from_stream(files::store(&state)?.read(copy, (0, bytes)));
     let id = key.id(&state, params.text("id"))?;
     let length = Some(bytes);
     let after = params.number("after")?;
-    let file = NewFile { who, session, id: id.clone(), after, name, audience: Audience::All, length };
+    let file = NewFile { principal, session, id: id.clone(), after, name, audience: Audience::All, length };
     let receipt = files::upload_as_asked(&state, file, &params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

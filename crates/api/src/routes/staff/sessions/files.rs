@@ -26,7 +26,7 @@ async fn limits(
     caller: Caller,
     Session(session): Session,
 ) -> Result<Json<FileLimits>, Problem> {
-    files::limits(&state, caller.conversation(session).await?.reader().who, session).await.map(Json)
+    files::limits(&state, caller.conversation(session).await?.reader().principal, session).await.map(Json)
 }
 
 /// Send a file
@@ -50,8 +50,8 @@ async fn upload(
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    let who = caller.acting(Permission::Write)?;
-    receive_upload(&state, (who, session), (&key, &params, &headers), body).await
+    let principal = caller.acting(Permission::Write)?;
+    receive_upload(&state, (principal, session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -85,10 +85,10 @@ async fn remove(
     key: Key,
     Event(seq): Event,
 ) -> Result<StatusCode, Problem> {
-    let who = caller.acting(Permission::Write)?;
+    let principal = caller.acting(Permission::Write)?;
     let id = key.id(&state, None)?;
     let event = caller.event("file_delete").object(session);
-    let removed = files::remove(&state, who, session, (seq, id)).await;
+    let removed = files::remove(&state, principal, session, (seq, id)).await;
     state.audit_access(&event, removed.is_ok());
     removed.map(|()| StatusCode::NO_CONTENT)
 }

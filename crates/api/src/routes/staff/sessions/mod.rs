@@ -134,11 +134,11 @@ async fn join(
     key: Key,
     Body(body): Body<bodies::StaffJoin>,
 ) -> Result<Response, Problem> {
-    let who = caller.acting(Permission::Connect)?;
-    let act = join_act(&who, &state, &body.r#as, body.audience.as_deref())?;
+    let principal = caller.acting(Permission::Connect)?;
+    let act = join_act(&principal, &state, &body.r#as, body.audience.as_deref())?;
     let id = key.id(&state, body.id.as_deref())?;
     state.audit_access(&caller.event("join").object(session), true);
-    ops::write(&state, who, session, (id, None), act).await
+    ops::write(&state, principal, session, (id, None), act).await
 }
 
 /// Get a session's status

@@ -29,7 +29,7 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, body = SessionRouting)))]
 async fn routing(state: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
     let conversation = caller.conversation(session).await?;
-    let events = offer_events(&state, &conversation.reader().who, session).await?;
+    let events = offer_events(&state, &conversation.reader().principal, session).await?;
     let report = conversation.wait_report().await?;
     let rights = caller.rights();
     let names = if rights.unit_wide(Permission::SeeAgents) {
@@ -41,11 +41,15 @@ async fn routing(state: SharedState, caller: Caller, Session(session): Session) 
 }
 
 /// The last events that begin or end an offer.
-async fn offer_events(state: &ApiState, who: &Principal, session: SessionId) -> Result<Vec<Event>, Problem> {
+async fn offer_events(
+    state: &ApiState,
+    principal: &Principal,
+    session: SessionId,
+) -> Result<Vec<Event>, Problem> {
     let mut events = VecDeque::new();
     let mut from = Seq(0);
     loop {
-        let page = state.sessions().page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = state.sessions().page(principal.clone(), session, from, PAGE_EVENTS).await?;
         let relevant = page.events.iter().filter(|event| {
             matches!(
                 event.what,

@@ -49,20 +49,20 @@ pub(super) async fn on_channel(
     mut body: StaffCreate,
     email: Option<EmailRequest>,
 ) -> Result<Response, Problem> {
-    let who = caller.acting(Permission::Write)?;
+    let principal = caller.acting(Permission::Write)?;
     let center = state.center();
     let name = required("channel", body.channel.clone())?;
-    let (channel, unit) = find_channel(&center, &who, &name)?;
+    let (channel, unit) = find_channel(&center, &principal, &name)?;
     let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
     let outgoing = match email {
         Some(email) => Some(email.prepare(&caller, Route::Start, Some(&name)).await?),
         None => None,
     };
     let thread = compose::prepare(&caller, &center, &name, channel, &mut address, &mut body).await?;
-    let start = parse(body, channel, unit, &who)?;
+    let start = parse(body, channel, unit, &principal)?;
     let mut request = Request {
         state,
-        who,
+        principal,
         id: key.id(state, None)?,
         may_be_retry: key.0.is_some(),
         start,
@@ -79,7 +79,7 @@ pub(super) async fn on_channel(
     let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
     if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
         && request.files.is_none()
-        && let Err(problem) = forward.copy_files(&request.who, *session).await
+        && let Err(problem) = forward.copy_files(&request.principal, *session).await
     {
         return Ok(located(*session, problem));
     }
@@ -89,12 +89,12 @@ pub(super) async fn on_channel(
 /// The channel and its unit. A channel of another unit does not exist for the caller.
 fn find_channel<'a>(
     center: &'a Center,
-    who: &Principal,
+    principal: &Principal,
     name: &str,
 ) -> Result<(&'a Channel, &'a str), Problem> {
     let found = center.configured_channel(name).and_then(|channel| {
         let unit = &center.services.get(&channel.service)?.unit;
-        who.units.contains(unit).then_some((channel, unit.as_str()))
+        principal.units.contains(unit).then_some((channel, unit.as_str()))
     });
     found.ok_or_else(|| Problem { field: Some("channel".into()), ..Code::NoChannel.into() })
 }
@@ -130,7 +130,7 @@ fn parse(
     body: StaffCreate,
     channel: &Channel,
     unit: &str,
-    who: &Principal,
+    principal: &Principal,
 ) -> Result<StartOnChannel, Problem> {
     if body.service.is_some_and(|service| service != channel.service) {
         return Err(Problem::malformed("service", "`service` must be omitted, or be the channel's service."));
@@ -148,7 +148,7 @@ fn parse(
         config: 0,
         contact: body.contact.unwrap_or_default(),
         identity: None,
-        creator: who.by.clone(),
+        creator: principal.by.clone(),
         data: body.data.unwrap_or_default(),
         reopened: None,
         channel: None,
@@ -203,7 +203,7 @@ pub(in crate::routes::staff) fn located(session: SessionId, problem: Problem) ->
 #[derive(Clone)]
 pub(in crate::routes::staff) struct Request<'a> {
     pub state: &'a ApiState,
-    pub who: Principal,
+    pub principal: Principal,
     pub id: MessageId,
     /// Whether the client chose the id.
     pub may_be_retry: bool,
@@ -282,7 +282,7 @@ impl Request<'_> {
         }
         let mut attached = None;
         if let (Some(files), Some(email)) = (&self.files, &mut start.email) {
-            let stored = Box::pin(files.store(&self.who, session, &start.init.service)).await?;
+            let stored = Box::pin(files.store(&self.principal, session, &start.init.service)).await?;
             email.files.clone_from(&stored.notices);
             attached = Some(stored);
         }
@@ -301,7 +301,7 @@ impl Request<'_> {
             Some(tags) => Act::Correct(Correction::Reopen { start: Box::new(start), tags }),
             None => Act::StartOnChannel(Box::new(start)),
         };
-        let request = ActRequest { by: self.who.by.clone(), id: self.id.clone(), after: None, act };
-        self.state.sessions().perform(self.who.clone(), session, request).await
+        let request = ActRequest { by: self.principal.by.clone(), id: self.id.clone(), after: None, act };
+        self.state.sessions().perform(self.principal.clone(), session, request).await
     }
 }

@@ -11,7 +11,7 @@ use holdfast_shard_api::password_mark;
 
 use super::{CREDENTIAL_BYTES, device, record_sign_in, sign_in_end, verify_password};
 use crate::auth::app_secret::SecretCipher;
-use crate::auth::attempts::{Attempt, Who};
+use crate::auth::attempts::{Attempt, SignInAttempt};
 use crate::auth::renewal::Renewal;
 use crate::auth::second_factor;
 use crate::policy::request::Origin;
@@ -47,9 +47,9 @@ pub(super) async fn verify<'a>(
     let center = state.center();
     let account = center.account(&typed).map(|(agent, _)| agent);
     let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
-    let who = Who { agent: &name, device: named_device.as_deref(), address: origin.address };
-    let device = device(state, who.device)?;
-    let (attempt, hash) = verify_password(state, who, password)
+    let sign_in = SignInAttempt { agent: &name, device: named_device.as_deref(), address: origin.address };
+    let device = device(state, sign_in.device)?;
+    let (attempt, hash) = verify_password(state, sign_in, password)
         .await
         .inspect_err(|_| record_sign_in(state, origin, account, "password", &device, false))?;
     Ok((Verified { agent: AgentId(name), device, mark: password_mark(&hash) }, attempt))
@@ -67,9 +67,12 @@ pub(super) async fn sign_in(
     let (verified, attempt) = verify(state, origin, credentials).await?;
     match verified.check_second_factor(state, roster, code).await {
         Ok((until, has_factor)) => {
-            let who =
-                Who { agent: &verified.agent.0, device: named_device.as_deref(), address: origin.address };
-            attempt.good(who, state.runtime.monotonic());
+            let sign_in = SignInAttempt {
+                agent: &verified.agent.0,
+                device: named_device.as_deref(),
+                address: origin.address,
+            };
+            attempt.good(sign_in, state.runtime.monotonic());
             verified.record(state, origin, has_factor, true);
             verified.start(state, roster, until).await
         }

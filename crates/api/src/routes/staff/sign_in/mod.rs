@@ -28,7 +28,7 @@ use holdfast_outbound::json::responses::SignedIn;
 use holdfast_shard_api::api::RequestError;
 
 use self::by_password::Credentials;
-use crate::auth::attempts::{Attempt, Who};
+use crate::auth::attempts::{Attempt, SignInAttempt};
 use crate::http::Body;
 use crate::policy::request::Origin;
 use crate::policy::staff::issue_token;
@@ -148,13 +148,13 @@ pub(crate) async fn revoke(
 /// matched, which may have been replaced meanwhile.
 async fn verify_password<'a>(
     state: &'a ApiState,
-    who: Who<'_>,
+    sign_in: SignInAttempt<'_>,
     password: String,
 ) -> Result<(Attempt<'a>, String), Problem> {
-    let attempt = state.attempts.begin(who, state.runtime.monotonic())?;
+    let attempt = state.attempts.begin(sign_in, state.runtime.monotonic())?;
     let center = state.center();
     let known =
-        center.agents.get(&AgentId(who.agent.to_owned())).filter(|known| center.takes_password(known));
+        center.agents.get(&AgentId(sign_in.agent.to_owned())).filter(|known| center.takes_password(known));
     let hash = known.map(|known| known.effective_password().to_owned());
     match state.passwords.verify(hash.clone(), password).await.map(|is_match| hash.filter(|_| is_match)) {
         Ok(Some(hash)) => Ok((attempt, hash)),

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{CREDENTIAL_BYTES, verify_password};
-use crate::auth::attempts::Who;
+use crate::auth::attempts::SignInAttempt;
 use crate::auth::password::MIN_CHARS;
 use crate::auth::renewal::Renewal;
 use crate::http::Body;
@@ -78,9 +78,9 @@ async fn change_password(
         center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
     body.validate()?;
     let event = caller.event(ACTION).object(caller.name());
-    let who = Who { agent: &agent.0, device: Some(device), address: caller.origin.address };
+    let sign_in = SignInAttempt { agent: &agent.0, device: Some(device), address: caller.origin.address };
     // A successful attempt stays counted too, because each change stores a row.
-    let (_, old) = verify_password(&state, who, body.current).await.map_err(|problem| {
+    let (_, old) = verify_password(&state, sign_in, body.current).await.map_err(|problem| {
         state.audit_repeated(&event);
         match problem.code {
             Code::SignInFailed => Problem { field: Some("current".into()), ..Code::WrongPassword.into() },

@@ -15,8 +15,8 @@ use crate::worker::{Completion, Worker};
 
 impl Worker {
     pub(super) fn serve_erased(&mut self, session: SessionId, input: ToSession) {
-        let who = match &input {
-            ToSession::Act(who, ..) | ToSession::Query(who, _) => who.clone(),
+        let principal = match &input {
+            ToSession::Act(principal, ..) | ToSession::Query(principal, _) => principal.clone(),
             ToSession::Agent(agent, message) => return self.deny_archived(agent, message),
             ToSession::Detach(_) => return,
         };
@@ -25,7 +25,8 @@ impl Worker {
             // The head is the stub, or is about to be replaced by it.
             let error = match reader.stored_head_and_link(session).await {
                 Ok((head, _)) => {
-                    rejection(&head.unwrap_or_else(|| Stub::default().head(session)), &who, &input).into()
+                    rejection(&head.unwrap_or_else(|| Stub::default().head(session)), &principal, &input)
+                        .into()
                 }
                 Err(_) => RequestError::Unknown,
             };
@@ -36,16 +37,18 @@ impl Worker {
 }
 
 /// Only a caller who could have read the conversation learns that it was erased.
-fn rejection(head: &Head, who: &Principal, input: &ToSession) -> Rejection {
+fn rejection(head: &Head, principal: &Principal, input: &ToSession) -> Rejection {
     if let ToSession::Act(_, request, _) = input
-        && let (Act::ReceiveChannelEvent(event), Actor::System) = (&request.act, &who.by)
+        && let (Act::ReceiveChannelEvent(event), Actor::System) = (&request.act, &principal.by)
     {
         return channel_rejection(head, event);
     }
-    let is_authorized = match who.by {
+    let is_authorized = match principal.by {
         Actor::System => true,
         Actor::Party(_) => head.channel.is_none(),
-        Actor::Staff(_) | Actor::Integration(_) => head.unit.is_empty() || who.units.contains(&head.unit),
+        Actor::Staff(_) | Actor::Integration(_) => {
+            head.unit.is_empty() || principal.units.contains(&head.unit)
+        }
     };
     if is_authorized { Rejection::Erased } else { Rejection::NoSession }
 }

@@ -75,7 +75,7 @@ async fn redact(
     let seq = params.iter().find(|(name, _)| *name == "seq").and_then(|(_, text)| text.parse().ok());
     let seq = Seq(seq.ok_or(Code::NoMessage)?);
     let id = key.id(&state, body.id.as_deref())?;
-    let selection = Selection::new(find_event(&state, permit.who(), session, seq).await?, body)?;
+    let selection = Selection::new(find_event(&state, permit.principal(), session, seq).await?, body)?;
     let event = event.detail(selection.describe());
     let work = async {
         if permit.is_held(&state).await? {
@@ -99,7 +99,7 @@ pub async fn repeat_redaction(
     Redactable::keep_out_logged(router, logged).await?;
     let by = Actor::Integration("restore".into());
     let Some(permit) = Redactable::internal(router, logged.session, by).await? else { return Ok(()) };
-    let event = match find_event(state, permit.who(), logged.session, logged.seq).await {
+    let event = match find_event(state, permit.principal(), logged.session, logged.seq).await {
         Err(problem) if problem.code == Code::NoMessage => return Ok(()),
         found => found?,
     };
@@ -116,12 +116,12 @@ pub async fn repeat_redaction(
 /// An event that the caller may read.
 async fn find_event(
     state: &ApiState,
-    who: &Principal,
+    principal: &Principal,
     session: SessionId,
     seq: Seq,
 ) -> Result<Arc<Event>, Problem> {
     let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
-    let page = match state.sessions().page(who.clone(), session, before, 1).await {
+    let page = match state.sessions().page(principal.clone(), session, before, 1).await {
         Err(RequestError::Rejected(Rejection::Stale { .. } | Rejection::Rewound)) => {
             return Err(Code::NoMessage.into());
         }
@@ -242,7 +242,7 @@ impl Redactor<'_> {
         let mut finder = CopyFinder::new(&scan.state, &originals);
         let mut is_id_used = false;
         let visits = scan.for_each(|event| {
-            is_id_used |= event.id.as_ref() == Some(id) && event.by == self.permit.who().by;
+            is_id_used |= event.id.as_ref() == Some(id) && event.by == self.permit.principal().by;
             finder.visit(event);
         });
         visits.await.map_err(unavailable)?;
@@ -285,7 +285,7 @@ impl Redactor<'_> {
     ) -> Result<Receipt, Problem> {
         self.permit.unlist(&redaction).await?;
         let request = ActRequest {
-            by: self.permit.who().by.clone(),
+            by: self.permit.principal().by.clone(),
             id,
             after: None,
             act: Act::Redact { redaction, audience },
@@ -294,7 +294,7 @@ impl Redactor<'_> {
             match self
                 .state
                 .sessions()
-                .ask(self.permit.who().clone(), self.permit.session(), request.clone())
+                .ask(self.permit.principal().clone(), self.permit.session(), request.clone())
                 .await
             {
                 Err(RequestError::Rejected(Rejection::Stopped)) => {

@@ -121,7 +121,7 @@ impl Redactor<'_> {
 
     /// Reads the field again, because the redaction of another one may have changed it.
     pub(super) async fn select(&self, one: &Match) -> Result<Selection, Problem> {
-        let event = find_event(self.state, self.permit.who(), self.permit.session(), one.seq).await?;
+        let event = find_event(self.state, self.permit.principal(), self.permit.session(), one.seq).await?;
         let mut fields = event.what.text_fields();
         fields.retain(|(name, _)| *name == one.field);
         Ok(Selection { event, fields, ranges: one.ranges.clone() })

@@ -24,7 +24,7 @@ use self::link::{Link, Purpose};
 use super::CREDENTIAL_BYTES;
 use super::password::{sign_out_after_change, validate_new};
 use super::profile::{StaffLanguage, find_agent};
-use crate::auth::attempts::Who;
+use crate::auth::attempts::SignInAttempt;
 use crate::auth::second_factor::count;
 use crate::http::Body;
 use crate::policy::request::Origin;
@@ -176,7 +176,10 @@ async fn request_password_reset(
     }
     let name = format!("reset {}", fold(&body.agent));
     let now = state.runtime.monotonic();
-    state.attempts.begin(Who { agent: &name, device: None, address: origin.address }, now)?.wrong(now);
+    state
+        .attempts
+        .begin(SignInAttempt { agent: &name, device: None, address: origin.address }, now)?
+        .wrong(now);
     // In the background, so that the response time reveals nothing.
     let runtime = Arc::clone(&state.runtime);
     runtime.spawn(Box::pin(async move {
@@ -303,8 +306,8 @@ async fn verify(
         return Err(Code::LinkInvalid.into());
     }
     let name = format!("link {}", agent.0);
-    let who = Who { agent: &name, device: None, address: origin.address };
-    let attempt = state.attempts.begin(who, state.runtime.monotonic())?;
+    let sign_in = SignInAttempt { agent: &name, device: None, address: origin.address };
+    let attempt = state.attempts.begin(sign_in, state.runtime.monotonic())?;
     roster.refresh_center().await;
     let generation = roster.security(&agent).await?.link_generation;
     let center = state.center();
