@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast::cassandra::connect::{self, ConnectError};
 use holdfast::cassandra::options::{Credentials, Options, Tls};
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::rows::contract::{put, whole};
 use holdfast::store::rows::{Batch, FenceKey, FenceState, Rows as _, Table, WriteRejection};
 
@@ -47,9 +47,9 @@ async fn connect_error(options: &Options) -> String {
 async fn reads_and_writes_with_tls_and_password() {
     let Some(options) = valid_options() else { return };
     let options = keyspace::prepared_by(options).await;
-    let store = Cassandra::open(Real::start(), options, unchecked());
+    let store = Cassandra::open(SystemRuntime::start(), options, unchecked());
     tokio::time::timeout(TIMEOUT, store.reachable()).await.expect("the store should connect");
-    let partition = Bytes::from(format!("secured/{:032x}", Real::start().random()));
+    let partition = Bytes::from(format!("secured/{:032x}", SystemRuntime::start().random()));
     let mutations = vec![put(Table::Journal, &partition, b"key", b"row")];
     assert_eq!(store.write(Batch { mutations }).await, Ok(()));
     let page = store.read(whole(Table::Journal, &partition)).await.expect("the read should succeed");
@@ -68,7 +68,7 @@ async fn wrong_password_is_rejected_and_reported() {
     assert!(why.contains("incorrect") || why.contains("authentication"), "{why}");
     assert!(!why.contains("a guess"), "the error must not contain the password: {why}");
     // The store reports the error and keeps retrying, because the password may be corrected on the server.
-    let store = Cassandra::open(Real::start(), options, unchecked());
+    let store = Cassandra::open(SystemRuntime::start(), options, unchecked());
     let incorrect = |trouble: &String| trouble.to_lowercase().contains("incorrect");
     let reported = tokio::time::timeout(TIMEOUT, async {
         loop {

@@ -213,6 +213,6 @@ pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, IndexError> + Send + 'static,
 ) -> Result<T, IndexError> {
     let (sender, result) = oneshot::channel();
-    runtime.beside(Box::new(move || drop(sender.send(work()))));
+    runtime.spawn_blocking(Box::new(move || drop(sender.send(work()))));
     result.await.unwrap_or_else(|_| Err(std::io::Error::other("the thread ended without a result").into()))
 }

@@ -9,7 +9,7 @@ use holdfast_base::types::Time;
 use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::api::background::JournalSource;
 use holdfast_store::metrics;
-use holdfast_store::runtime::{Runtime, Steady, watch};
+use holdfast_store::runtime::{Runtime, SteadyClock, watch};
 use holdfast_store::store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::store::rows::ReadError;
 
@@ -161,7 +161,7 @@ struct Task<'a> {
     as_of: Time,
     /// Whether there is more to commit than the position.
     is_dirty: bool,
-    clock: Steady,
+    clock: SteadyClock,
     committed_at: Time,
     /// When the next commit would be due if all earlier ones had kept their distance.
     commit_turn: Time,
@@ -180,7 +180,7 @@ impl<'a> Task<'a> {
         let (index, payload, has_tried_copy) = context.open_or_copy().await?;
         context.shared.is_suspect.store(false, Ordering::Relaxed);
         let now = context.runtime.now();
-        let clock = Steady::new(context.runtime.clone());
+        let clock = SteadyClock::new(context.runtime.clone());
         let stored = payload.as_deref().and_then(Progress::decode).filter(|it| !it.cursor.is_expired(now));
         let is_outdated = payload.is_some() && stored.is_none();
         let progress =

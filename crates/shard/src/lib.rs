@@ -44,6 +44,6 @@ mod tests;
 mod worker;
 
 pub use holdfast_shard_api::*;
-pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
+pub use start::cluster::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
 pub use start::edge::start_edge;
 pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching};

@@ -21,12 +21,12 @@ pub const EXIT_GAVE_UP: i32 = 71;
 /// Provides tasks, clocks and random numbers.
 pub trait Runtime: Send + Sync + 'static {
     /// The wall-clock time, which [`TimeOfDay`] derives from the system clock. This time may jump forward or
-    /// back, so use [`Steady`] for timeouts and durations.
+    /// back, so use [`SteadyClock`] for timeouts and durations.
     fn now(&self) -> Time;
 
     /// Like [`Self::now`], minus any recent forward jumps of the system clock. Token expiry is checked
     /// against this time, so that such a jump does not expire valid tokens.
-    fn patient(&self) -> Time {
+    fn now_without_jumps(&self) -> Time {
         self.now()
     }
 
@@ -40,12 +40,12 @@ pub trait Runtime: Send + Sync + 'static {
     fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>>;
 
     /// Runs blocking work on a separate thread.
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
     /// Terminates this node. Call this method when the node has lost in-memory state and cannot continue
     /// safely (see F7 in `docs/protocol.md`). Restarting the node is safe, because startup depends only on
     /// stored data.
-    fn give_up(&self, why: &str);
+    fn terminate(&self, why: &str);
 
     /// The number of CPUs that the process may use; 2 in a simulation.
     fn processors(&self) -> usize {
@@ -98,14 +98,14 @@ impl TimeOfDay {
     }
 
     /// Like [`Self::read`], but subtracts the forward steps that were adopted within the last
-    /// [`limits::CLOCK_PATIENCE`] milliseconds.
-    pub fn patient(&mut self, system: Time, ticks: u64) -> Time {
+    /// [`limits::CLOCK_JUMP_GRACE`] milliseconds.
+    pub fn now_without_jumps(&mut self, system: Time, ticks: u64) -> Time {
         let now = self.read(system, ticks);
         if self.stepped_recently(ticks / NANOS) { now.moved(-self.forward.0) } else { now }
     }
 
     const fn stepped_recently(&self, millis: u64) -> bool {
-        millis.saturating_sub(self.forward.1) < limits::CLOCK_PATIENCE
+        millis.saturating_sub(self.forward.1) < limits::CLOCK_JUMP_GRACE
     }
 }
 
@@ -114,12 +114,12 @@ const NANOS: u64 = 1_000_000;
 
 /// A clock that starts at the wall-clock time, and ignores all later steps of the system clock.
 #[derive(Clone)]
-pub struct Steady {
+pub struct SteadyClock {
     runtime: Arc<dyn Runtime>,
     ahead: i64,
 }
 
-impl Steady {
+impl SteadyClock {
     /// Starts at the current wall-clock time.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Self {
@@ -144,13 +144,13 @@ pub fn system_clock() -> Time {
 
 /// The production runtime: Tokio, the system clock and the operating system's random source.
 #[derive(Debug)]
-pub struct Real {
+pub struct SystemRuntime {
     began: std::time::Instant,
     clock: fn() -> Time,
     day: Mutex<TimeOfDay>,
 }
 
-impl Real {
+impl SystemRuntime {
     /// Creates the runtime of this process. Call this function from within Tokio.
     #[must_use]
     pub fn start() -> Arc<dyn Runtime> {
@@ -167,13 +167,13 @@ impl Real {
 }
 
 #[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
-impl Runtime for Real {
+impl Runtime for SystemRuntime {
     fn now(&self) -> Time {
         self.day.lock().read((self.clock)(), self.monotonic())
     }
 
-    fn patient(&self) -> Time {
-        self.day.lock().patient((self.clock)(), self.monotonic())
+    fn now_without_jumps(&self) -> Time {
+        self.day.lock().now_without_jumps((self.clock)(), self.monotonic())
     }
 
     fn monotonic(&self) -> u64 {
@@ -188,11 +188,11 @@ impl Runtime for Real {
         Box::pin(tokio::time::sleep(wait))
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
         tokio::task::spawn_blocking(work);
     }
 
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         tracing::error!(why, "unrecoverable internal failure; restart the node");
         std::process::exit(EXIT_GAVE_UP);
     }
@@ -216,13 +216,13 @@ mod tests {
     const HOUR: i64 = 3_600_000;
 
     /// Reads the clock at each of these seconds, while the system clock is offset by the given milliseconds
-    /// (`ahead`). Returns the last results of `read` and `patient`.
+    /// (`ahead`). Returns the last results of `read` and `now_without_jumps`.
     fn advance(day: &mut TimeOfDay, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
         let mut last = (Time(0), Time(0));
         for second in seconds {
             let system = Time(START + second * 1_000).moved(ahead);
             let ticks = second * 1_000 * NANOS;
-            last = (day.read(system, ticks), day.patient(system, ticks));
+            last = (day.read(system, ticks), day.now_without_jumps(system, ticks));
         }
         last
     }
@@ -234,10 +234,10 @@ mod tests {
             assert_eq!(advance(&mut day, 0..10, 0).0, Time(START + 9_000));
             assert_eq!(advance(&mut day, 10..14, by).0, Time(START + 13_000));
             assert_eq!(advance(&mut day, 14..20, 0).0, Time(START + 19_000));
-            let (now, patient) = advance(&mut day, 20..40, by);
+            let (now, without_jumps) = advance(&mut day, 20..40, by);
             assert_eq!(now, Time(START + 39_000).moved(by), "a lasting step must be adopted");
             assert_eq!(
-                patient,
+                without_jumps,
                 Time(START + 39_000).moved(by.min(0)),
                 "`patient` must ignore a forward step"
             );

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 use scylla::errors::ExecutionError;
 use scylla::response::query_result::QueryResult;
@@ -68,7 +68,7 @@ impl<'a> Book<'a> {
     #[must_use]
     pub fn of(session: &'a Session, keyspace: &str) -> Self {
         let table = format!("{keyspace}.schema_steps");
-        Self { session, keyspace: keyspace.to_owned(), table, runtime: Real::start() }
+        Self { session, keyspace: keyspace.to_owned(), table, runtime: SystemRuntime::start() }
     }
 
     /// Creates the table if it does not exist.

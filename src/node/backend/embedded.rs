@@ -66,7 +66,7 @@ pub(super) async fn start(
 
 /// Opens the store on a blocking thread, because crash recovery can take a while.
 async fn open(runtime: &Arc<dyn Runtime>, options: Options) -> anyhow::Result<Arc<Embedded>> {
-    let opened = beside(runtime, move || embedded::open(options)).await?;
+    let opened = run_blocking(runtime, move || embedded::open(options)).await?;
     let store = opened?;
     let stats = store.stats();
     metrics::before_scrape(move || figures::embedded(&stats));
@@ -74,12 +74,12 @@ async fn open(runtime: &Arc<dyn Runtime>, options: Options) -> anyhow::Result<Ar
 }
 
 /// Runs blocking work on a separate thread.
-pub(super) async fn beside<T: Send + 'static>(
+pub(super) async fn run_blocking<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> anyhow::Result<T> {
     let (done, result) = holdfast_store::runtime::oneshot::channel();
-    runtime.beside(Box::new(move || {
+    runtime.spawn_blocking(Box::new(move || {
         // The caller may have been canceled.
         let _ = done.send(work());
     }));
@@ -88,7 +88,7 @@ pub(super) async fn beside<T: Send + 'static>(
 
 fn close(runtime: Arc<dyn Runtime>, store: Arc<Embedded>) -> BoxFuture<()> {
     Box::pin(async move {
-        if let Err(error) = beside(&runtime, move || store.close()).await {
+        if let Err(error) = run_blocking(&runtime, move || store.close()).await {
             tracing::error!(error = %error, "the store was not closed cleanly; the next start will recover it");
         }
     })

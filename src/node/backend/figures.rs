@@ -41,7 +41,7 @@ pub(super) fn follow_ups(router: &dyn StaffRouter) {
     let gauge = &metrics::shard().follow_ups;
     let center = router.center();
     gauge.reset();
-    if !router.keeps_house() {
+    if !router.runs_housekeeping() {
         return;
     }
     for unit in center.units.keys() {

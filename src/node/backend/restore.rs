@@ -306,7 +306,7 @@ impl Replay {
                 let why = TargetRemoval::Requested;
                 let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
                 let act = Act::RemoveDeliveryTarget(removal);
-                (*session, self.act(*session, self.shared.draw_id(), act).await)
+                (*session, self.act(*session, self.shared.random_id(), act).await)
             }
             Decision::Unsent { session, channel, id, of } => {
                 let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { of: of.clone() });
@@ -314,10 +314,10 @@ impl Replay {
                 (*session, self.act(*session, id.clone(), act).await)
             }
             Decision::PartyRemoved { session, party } => {
-                (*session, self.act(*session, self.shared.draw_id(), Act::Remove { party: *party }).await)
+                (*session, self.act(*session, self.shared.random_id(), Act::Remove { party: *party }).await)
             }
             Decision::ClosedByBlock { session } => {
-                (*session, self.act(*session, self.shared.draw_id(), Act::Close).await)
+                (*session, self.act(*session, self.shared.random_id(), Act::Close).await)
             }
             Decision::FileRemoved { session, seq, key } => {
                 let copy = FileCopy { session: *session, key: *key };

@@ -9,7 +9,7 @@ use holdfast_base::types::Time;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::embedded::Embedded;
 
-use super::embedded::beside;
+use super::embedded::run_blocking;
 
 /// The most milliseconds between two rewrites.
 const REWRITE_EVERY: u64 = 7 * 86_400_000;
@@ -27,7 +27,7 @@ impl Rewriter {
     pub(super) async fn rewrite(&self) -> anyhow::Result<()> {
         let began = self.runtime.monotonic();
         let store = self.store.clone();
-        beside(&self.runtime, move || store.rewrite()).await??;
+        run_blocking(&self.runtime, move || store.rewrite()).await??;
         let millis = (self.runtime.monotonic() - began) / 1_000_000;
         tracing::info!(millis, "deleted rows are removed from the store's files");
         Ok(())

@@ -122,7 +122,7 @@ pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: 
             }
         };
         match found {
-            Some(found) => own.give_up(&found.to_string()),
+            Some(found) => own.terminate(&found.to_string()),
             None => log.set_suspended(false),
         }
     }));

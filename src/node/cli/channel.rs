@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use holdfast_outbound::outbound::channels::setup::{TemplateTable, test_phrase};
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::super::exit::Exit;
@@ -64,8 +64,12 @@ struct Trial {
 pub fn run(Command::Try(options): &Command) -> anyhow::Result<Exit> {
     block_on(async {
         let path = format!("/channels/{}", utf8_percent_encode(&options.name, NON_ALPHANUMERIC));
-        let mut trial =
-            Trial { node: Node::of(&options.node)?, runtime: Real::start(), path, has_failed: false };
+        let mut trial = Trial {
+            node: Node::of(&options.node)?,
+            runtime: SystemRuntime::start(),
+            path,
+            has_failed: false,
+        };
         let checked = trial.check(options).await?;
         if checked.is_usable && options.wait > 0 {
             trial.exchange(&checked, Duration::from_secs(options.wait)).await?;

@@ -10,7 +10,7 @@ use holdfast_base::masking::{DEFAULT, Masked, Masks};
 use holdfast_base::text::encoding;
 use holdfast_base::text::normalize::hint;
 use holdfast_config::center::{Center, Service, meant};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 
 use super::super::exit::Exit;
 use super::{Wrong, center};
@@ -60,7 +60,7 @@ pub fn run(Mask::Test(options): &Mask) -> anyhow::Result<Exit> {
     let masks = masks(options)?;
     let text = read(&options.file)?;
     let expected = options.expect.as_deref().map(read).transpose()?;
-    let clock = Real::start();
+    let clock = SystemRuntime::start();
     let began = clock.monotonic();
     let shown: Vec<Masked<'_>> = text.lines().map(|line| masks.hide(line)).collect();
     let spent = clock.monotonic() - began;

@@ -10,7 +10,7 @@ use holdfast_base::text::normalize::{hint, is_invisible};
 use holdfast_config::center::integrations::schema::remove_unsupported_patterns;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_shard_api::read_secret_files;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use serde_json::{Value, json};
 
 use super::super::exit::Exit;
@@ -57,7 +57,7 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
         );
     };
     let tools = block_on(async {
-        let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::sign);
+        let outbound = Outbound::new(SystemRuntime::start(), holdfast_api::auth::links::sign);
         outbound.mcp_tools(server).await.with_context(|| format!("cannot list the tools of `{name}`"))
     })?;
     // Which of several units may use a tool is the reviewer's decision.

@@ -9,7 +9,7 @@ use anyhow::{bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_core::shard::generation::{self, Change};
 use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 
 use super::super::backend::cassandra::{cluster_config, options};
@@ -146,7 +146,7 @@ async fn session(settings: &Settings) -> anyhow::Result<Session> {
 
 /// Opens the store, and waits until Cassandra is reachable.
 pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
-    let runtime: Arc<dyn Runtime> = Real::start();
+    let runtime: Arc<dyn Runtime> = SystemRuntime::start();
     let store = Cassandra::open(runtime, options(settings), unchecked());
     store.reachable().await;
     encryption::open(&settings.encryption, store).await
@@ -156,7 +156,7 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
 /// encryption key; a starting node checks again.
 async fn pending_upgrade(settings: &Settings) -> Option<String> {
     let find = async { Upgrade::find(&*store(settings).await.ok()?.rows).await.ok()? };
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     tokio::select! {
         found = find => Some(instructions(found?.level, StoreKind::Cassandra)),
         () = runtime.sleep(UPGRADE_CHECK_TIMEOUT) => None,
@@ -174,13 +174,14 @@ pub(super) fn owner(settings: &Settings) -> String {
 async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::Result<Exit> {
     let session = Arc::new(session(&settings).await?);
     // An upgrade must stop here, while the previous release's nodes still serve.
-    let commitlog = preflight::check_commitlog(&session, &Real::start(), cluster_config(&settings)).await;
+    let commitlog =
+        preflight::check_commitlog(&session, &SystemRuntime::start(), cluster_config(&settings)).await;
     ensure!(
         commitlog.severity != Severity::Refuse,
         "nothing was applied: a node would not start\n{commitlog}"
     );
     let config = MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
-    let runner = Runner::new(&session, Real::start(), config);
+    let runner = Runner::new(&session, SystemRuntime::start(), config);
     let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;
     let state = Book::of(&session, &settings.store.cassandra.keyspace).read().await?;
     println!("{}; statements applied: {applied}", status_of(&state.notes, STEPS));

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 
@@ -59,7 +59,7 @@ async fn wait(options: &Options) -> anyhow::Result<Option<Session>> {
             eprintln!("waiting up to five minutes for all Cassandra servers");
         }
         last = error;
-        Real::start().sleep(PAUSE).await;
+        SystemRuntime::start().sleep(PAUSE).await;
     }
     anyhow::bail!("{last}; run `journalctl -u cassandra` on each machine")
 }

@@ -34,7 +34,7 @@ pub(super) async fn run(
         let (done, checked) = oneshot::channel();
         let settings = settings.clone();
         let key_row = key_row.clone();
-        runtime.beside(Box::new(move || drop(done.send(check(&settings, key_row)))));
+        runtime.spawn_blocking(Box::new(move || drop(done.send(check(&settings, key_row)))));
         let result = match select(checked, runtime.sleep(CHECK_TIMEOUT)).await {
             Either::Left((result, _)) => result,
             Either::Right(((), checked)) => {

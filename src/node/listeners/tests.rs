@@ -3,7 +3,7 @@
 use std::io;
 
 use axum::routing::get;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
@@ -20,7 +20,7 @@ fn open(connections: usize) -> Listener {
 fn serve(listener: Listener) -> (SocketAddr, Closing, tokio::sync::oneshot::Receiver<()>) {
     let address = listener.address();
     let closing = Closing::default();
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let app = App::Http(Router::new().route("/", get(|| async { "hello" })));
     let (ended, end) = tokio::sync::oneshot::channel();
     let serving = listener.serve(app, Arc::clone(&runtime), closing.clone());

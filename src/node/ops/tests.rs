@@ -2,7 +2,7 @@
 
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use tower::ServiceExt as _;
 
 use super::super::lifecycle::Phase;
@@ -19,7 +19,7 @@ async fn get_from(router: &Router, path: &str) -> (StatusCode, String) {
 #[tokio::test]
 async fn probes_follow_the_phase() {
     let lifecycle = Lifecycle::default();
-    let router = Ops::new(lifecycle.clone(), Real::start()).router(Role::Node);
+    let router = Ops::new(lifecycle.clone(), SystemRuntime::start()).router(Role::Node);
     assert_eq!(get_from(&router, "/livez").await.0, StatusCode::OK);
     let (status, body) = get_from(&router, "/readyz").await;
     assert_eq!(
@@ -46,7 +46,7 @@ async fn probes_follow_the_phase() {
 
 #[tokio::test]
 async fn unknown_and_unavailable_routes_return_problems() {
-    let router = Ops::new(Lifecycle::default(), Real::start()).router(Role::Node);
+    let router = Ops::new(Lifecycle::default(), SystemRuntime::start()).router(Role::Node);
     let (status, body) = get_from(&router, "/v1/sessions").await;
     assert_eq!(status, StatusCode::NOT_FOUND);
     assert!(body.contains(r#""type":"/problems/not_found""#), "{body}");
@@ -57,7 +57,7 @@ async fn unknown_and_unavailable_routes_return_problems() {
 
 #[tokio::test]
 async fn requests_of_the_ops_listener_are_counted() {
-    let router = Ops::new(Lifecycle::default(), Real::start()).router(Role::Node);
+    let router = Ops::new(Lifecycle::default(), SystemRuntime::start()).router(Role::Node);
     let (_, _) = get_from(&router, "/livez").await;
     let (_, text) = get_from(&router, "/metrics").await;
     assert!(text.contains(r#"holdfast_requests_total{outcome="ok",surface="ops"}"#), "{text}");
@@ -65,7 +65,7 @@ async fn requests_of_the_ops_listener_are_counted() {
 
 #[tokio::test]
 async fn an_edge_serves_probes_and_metrics_but_no_admin_routes() {
-    let router = Ops::new(Lifecycle::default(), Real::start()).router(Role::Edge);
+    let router = Ops::new(Lifecycle::default(), SystemRuntime::start()).router(Role::Edge);
     assert_eq!(get_from(&router, "/livez").await.0, StatusCode::OK);
     assert_eq!(get_from(&router, "/metrics").await.0, StatusCode::OK);
     for path in ["/v1/config", "/v1/config/1", "/cluster", "/cluster.json"] {

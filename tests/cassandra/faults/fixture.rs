@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::limits;
-use holdfast::runtime::{Real, Runtime};
+use holdfast::runtime::{Runtime, SystemRuntime};
 use holdfast::store::rows::contract::whole;
 use holdfast::store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};
 
@@ -63,12 +63,12 @@ impl Fixture {
         let mut through = prepared.clone();
         through.contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
         through.write_requests = write_requests;
-        let open = |options| Cassandra::open(Real::start(), options, unchecked());
+        let open = |options| Cassandra::open(SystemRuntime::start(), options, unchecked());
         let store = open(through);
         let truth = open(prepared);
         store.reachable().await;
         truth.reachable().await;
-        Some(Self { proxies, store, truth, runtime: Real::start() })
+        Some(Self { proxies, store, truth, runtime: SystemRuntime::start() })
     }
 
     /// A unique key. `about` identifies it in failure messages.

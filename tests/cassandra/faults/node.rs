@@ -7,7 +7,7 @@ use std::time::Duration;
 use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::schema::runner::{MigrationConfig, Runner};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::tools::corpus;
 use holdfast::tools::load::{self, Content, Credential, Pace, Transport};
 
@@ -84,7 +84,10 @@ async fn applied(points: &[String]) -> Options {
     let copies = Some(copies.parse().expect("the replication should be valid"));
     let session = std::sync::Arc::new(session);
     let config = MigrationConfig::new(&options.keyspace, copies, "a test");
-    Runner::new(&session, Real::start(), config).run(&mut |_| {}).await.expect("the schema is applied");
+    Runner::new(&session, SystemRuntime::start(), config)
+        .run(&mut |_| {})
+        .await
+        .expect("the schema is applied");
     options
 }
 

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::limits;
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::rows::contract::{put, whole};
 use holdfast::store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
 
@@ -26,7 +26,7 @@ async fn recovers_from_outage() {
     }
     let wire = Wire::cut_to(&points[0]).await;
     let options = Options { contact_points: vec![wire.address.clone()], ..prepared };
-    let store = Cassandra::open(Real::start(), options, unchecked());
+    let store = Cassandra::open(SystemRuntime::start(), options, unchecked());
 
     assert_eq!(store.admits(), Some(WriteRejection::Busy), "input is rejected until there is a session");
     assert!(store.trouble().is_some(), "the store reports why it is unavailable");
@@ -35,7 +35,7 @@ async fn recovers_from_outage() {
     wire.open_relay();
     within("connecting", store.reachable()).await;
     assert_eq!((store.admits(), store.trouble()), (None, None), "the store should be available");
-    let partition = Bytes::from(format!("outage/{:032x}", Real::start().random()));
+    let partition = Bytes::from(format!("outage/{:032x}", SystemRuntime::start().random()));
     let batch = |key: &[u8]| Batch { mutations: vec![put(Table::Journal, &partition, key, b"row")] };
     assert_eq!(store.write(batch(b"before")).await, Ok(()));
 

@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::rows::contract::{put, whole};
 use holdfast::store::rows::{Batch, Rows, Slice, Table};
 
@@ -22,7 +22,7 @@ async fn rejected_range_is_read_in_parts() {
     let servers = points.iter().map(|point| point.parse().expect("an address with a port"));
     let proxies = before(&servers.collect::<Vec<SocketAddr>>()).await;
     options.contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let partition = Bytes::from(format!("pieces/{:032x}", runtime.random()));
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;

@@ -7,7 +7,7 @@ use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use holdfast::cassandra::schema::{Replication, SchemaError};
-use holdfast::runtime::{Real, Runtime};
+use holdfast::runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 
 use crate::{contact_points, keyspace};
@@ -30,7 +30,7 @@ impl Fresh {
     pub async fn of(test: &str) -> Option<Self> {
         let options = Options::new(contact_points()?, &format!("hf_own_{test}"), &keyspace::datacenter());
         let session = Arc::new(connect::upkeep(&options).await.expect("Cassandra should be reachable"));
-        let fresh = Self { options, session, runtime: Real::start() };
+        let fresh = Self { options, session, runtime: SystemRuntime::start() };
         fresh.run(&format!("DROP KEYSPACE IF EXISTS {}", fresh.options.keyspace)).await;
         Some(fresh)
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::contract::{self, Ground};
 use holdfast::store::rows::Rows;
 
@@ -12,7 +12,7 @@ use crate::{contact_points, keyspace};
 
 async fn ground(full: bool) -> Option<Ground> {
     let options = keyspace::prepared(contact_points()?).await;
-    let store = Cassandra::open(Real::start(), options, unchecked());
+    let store = Cassandra::open(SystemRuntime::start(), options, unchecked());
     store.reachable().await;
     Some(Ground::on(store as Arc<dyn Rows>, full).await)
 }

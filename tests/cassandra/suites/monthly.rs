@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::journal::record::{index, index_key, index_partition};
 use holdfast::store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
 use holdfast::store::rows::contract::whole;
@@ -33,7 +33,7 @@ async fn keys(rows: &dyn Rows, month: &Bytes, from: Bytes, limit: usize) -> Vec<
 async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted() {
     let Some(points) = contact_points() else { return };
     let options = keyspace::prepared(points).await;
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let list = format!("{:032x}", runtime.random());
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;

@@ -1,7 +1,7 @@
 //! The rows suite on the Cassandra adapter.
 
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::rows::contract::{self, Ground};
 use holdfast::store::rows::{Batch, Table};
 use holdfast_encryption::keys::Key;
@@ -13,7 +13,7 @@ use crate::{contact_points, keyspace};
 async fn contract() {
     let Some(points) = contact_points() else { return };
     let options = keyspace::prepared(points).await;
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let salt = format!("{:032x}", runtime.random());
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;

@@ -289,7 +289,7 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// Deletes its latest active-list row.
     pub fn unlist(&mut self) -> Flight {
-        self.play.unlisting(self.place, self.stamps.draw())
+        self.play.unlisting(self.place, self.stamps.next_stamp())
     }
 
     /// A checkpoint of what it has published.

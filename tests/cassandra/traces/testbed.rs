@@ -11,7 +11,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{self, Cassandra};
-use holdfast::runtime::{Real, oneshot};
+use holdfast::runtime::{SystemRuntime, oneshot};
 use holdfast::store::journal::lists::{self, ListPosition};
 use holdfast::store::reading;
 use holdfast::store::rows::{Batch, FenceKey, FenceState, Mutation, ReadError, Row, Rows, Table, fences};
@@ -65,7 +65,7 @@ impl Testbed {
             weak.always(On::ours(), Action::Weaken);
             let open = |proxy: &Proxy| {
                 let alone = Options { contact_points: vec![proxy.address().to_string()], ..options.clone() };
-                Cassandra::open(Real::start(), alone, cassandra::unchecked())
+                Cassandra::open(SystemRuntime::start(), alone, cassandra::unchecked())
             };
             let by_quorum = open(&strong);
             let by_one = open(&weak);
@@ -221,7 +221,7 @@ impl<'s> Play<'s> {
         let _leave = self.testbed.full_nodes.acquire().await.expect("the semaphore is never closed");
         let run = Run::on(self.testbed.options.clone(), self.salt);
         let (sender, receiver) = oneshot::channel();
-        Real::start().beside(Box::new(move || {
+        SystemRuntime::start().spawn_blocking(Box::new(move || {
             let _ = sender.send(live(run));
         }));
         receiver.await.expect("the nodes finish without a panic")

@@ -21,7 +21,7 @@ use holdfast::shard::api::{BoxFuture, StaffRouter};
 use holdfast::shard::fence::CheckPace;
 use holdfast::shard::router::PeerServer;
 use holdfast::shard::takeovers::TakeoverLog;
-use holdfast::shard::{LocalSettings, Many, NodeIdentity, Ports, generation, start_many};
+use holdfast::shard::{ClusterNode, LocalSettings, NodeIdentity, Ports, generation, start_cluster_node};
 use holdfast::store::rows::doubles::{Faulty, Memory};
 use holdfast::types::{JournalId, Time};
 use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
@@ -55,7 +55,7 @@ pub struct Member {
     pub public: Router,
     pub staff: Router,
     pub indexer: Indexer,
-    _running: Many,
+    _running: ClusterNode,
     pub directory: TempDir,
 }
 
@@ -110,8 +110,9 @@ impl Cluster {
         let me = Join { node, addresses: Addresses::default(), zone: String::new(), level, nonce: Nonce(0) };
         let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
         let identity = NodeIdentity { shards: SHARDS, secret: SECRET, customers: [9; 32], me, fence_checks };
-        let running =
-            start_many((self.clock.clone(), self.store.clone()), ports, identity).await.expect("a node");
+        let running = start_cluster_node((self.clock.clone(), self.store.clone()), ports, identity)
+            .await
+            .expect("a node");
         servers.lock().insert(name.clone(), running.serve.clone());
         let router = running.router.clone();
         let directory = tempfile::tempdir().expect("a directory");

@@ -16,7 +16,7 @@ use axum::Router;
 use axum::body::Body;
 use axum::http::Request;
 use futures_util::future::join_all;
-use holdfast::runtime::{Real, Runtime as _};
+use holdfast::runtime::{Runtime as _, SystemRuntime};
 use holdfast::store::rows::{BoxFuture, Mutation, Table};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
@@ -75,7 +75,7 @@ fn text(value: &Value) -> String {
 }
 
 fn round_trip() -> BoxFuture<()> {
-    Real::start().sleep(Duration::from_millis(ROUND_TRIP_MS))
+    SystemRuntime::start().sleep(Duration::from_millis(ROUND_TRIP_MS))
 }
 
 impl Cluster {

@@ -12,7 +12,7 @@ use axum::extract::Request;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use holdfast::edge;
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast_simulator::{Action, Fault, Kind};
 use jsonwebtoken::{EncodingKey, Header};
 use parking_lot::Mutex;
@@ -271,7 +271,7 @@ async fn a_large_apple_reply_is_fetched_before_the_response() {
         api.url
     );
     let harness = Harness::builder(&[]).tables(&table).start().await;
-    let claims = json!({"aud": "msp", "iat": Real::start().now().0 / 1_000});
+    let claims = json!({"aud": "msp", "iat": SystemRuntime::start().now().0 / 1_000});
     let token = jsonwebtoken::encode(
         &Header::default(),
         &claims,

@@ -7,7 +7,7 @@ use holdfast::center::sign_in::Binding;
 use holdfast::files::FileCopy;
 use holdfast::files::ledger::{CleanupReason, Ledger, Noted};
 use holdfast::files::retrying_store::RetryingStore;
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::codec::access::encode_binding;
 use holdfast::store::journal::keys::parse_journal;
 use holdfast::store::reading;
@@ -47,7 +47,8 @@ async fn store_with(table: Table, name: &str) -> (TempDir, Arc<dyn Rows>) {
 async fn a_stored_sample_plan_overrides_new_options() {
     let (_directory, rows) = store_with(Table::Config, "sample-plan").await;
     let other = holdfast_sample::Plan::new(1, 1, Time(1_700_000_000_000)).unwrap();
-    let filled = holdfast_sample::fill(&*rows, &*Real::start(), &[1; 32], other, |_| ()).await.unwrap();
+    let filled =
+        holdfast_sample::fill(&*rows, &*SystemRuntime::start(), &[1; 32], other, |_| ()).await.unwrap();
     assert_eq!(filled.conversations, 3);
 }
 
@@ -74,7 +75,7 @@ async fn file_cleanup_rows_keep_their_keys() {
     let copy = FileCopy { session, key: 0xaf44_7681_dfd2_a363_5894_772c_3260_11ca };
     for (name, why) in [("file-begun", CleanupReason::Begun), ("file-until", CleanupReason::Until)] {
         let (_directory, rows) = store_with(Table::RecordIndex, name).await;
-        let ledger = Ledger::new(RetryingStore::new(rows.clone(), Real::start()));
+        let ledger = Ledger::new(RetryingStore::new(rows.clone(), SystemRuntime::start()));
         ledger.forget(&Noted { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();
         let left = reading::partition(&*rows, Table::RecordIndex, golden(name, "partition"), Bytes::new());
         assert!(left.await.unwrap().is_empty(), "{name}");

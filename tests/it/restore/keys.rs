@@ -1,7 +1,7 @@
 //! Rotation of the keys that sign tokens.
 
 use holdfast::edge::auth::token::{Claim, Purpose, Signer};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 use holdfast::types::{PartyId, SessionId, Time};
@@ -51,7 +51,7 @@ async fn only_unsubscribe_links_outlive_their_key() {
     let directory = tempfile::tempdir().unwrap();
     let rows = embedded::open(Options::new(directory.path())).unwrap();
     let status = StatusCell::default();
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let now = runtime.now();
     let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
     let session = SessionId([1; 16]);
@@ -76,7 +76,7 @@ async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
     let directory = tempfile::tempdir().unwrap();
     let rows = embedded::open(Options::new(directory.path())).unwrap();
     let status = StatusCell::default();
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let now = runtime.now();
     let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
     let sign = || signer.sign_detached(Credential::Account, &["ann"], now);

@@ -6,7 +6,7 @@ use holdfast::edge::ApiState;
 use holdfast::edge::auth::creations::Bounds;
 use holdfast::edge::auth::token::Signer;
 use holdfast::edge::http::address::Proxies;
-use holdfast::runtime::{Real, Runtime};
+use holdfast::runtime::{Runtime, SystemRuntime};
 use holdfast::shard::api::outbound::NoOutbound;
 use holdfast::shard::fence::CheckPace;
 use holdfast::shard::{self, LocalSettings, Options, Shards};
@@ -30,7 +30,7 @@ impl InProcess {
     pub async fn start_behind(wrap: fn(Arc<dyn Rows>) -> Arc<dyn Rows>) -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         let rows: Arc<dyn Rows> = embedded::open(embedded::Options::new(directory.path())).expect("a store");
-        Self { _directory: Some(directory), ..Self::start_on(Real::start(), wrap(rows)).await }
+        Self { _directory: Some(directory), ..Self::start_on(SystemRuntime::start(), wrap(rows)).await }
     }
 
     /// With another clock and store.

@@ -74,7 +74,7 @@ impl Turn {
     ) -> Result<Body, Problem> {
         let (blocks, mut rest) = mpsc::channel(1);
         let mut writer = BodyWriter { buffer: Vec::new(), blocks, _turn: self.clone() };
-        runtime.beside(Box::new(move || {
+        runtime.spawn_blocking(Box::new(move || {
             if let Err(error) = produce(&mut writer).and_then(|()| writer.send(Block::Last))
                 && !writer.blocks.is_closed()
             {
@@ -178,14 +178,14 @@ pub type StreamError = BoxError;
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::runtime::Real;
+    use holdfast_store::runtime::SystemRuntime;
 
     use super::*;
 
     #[tokio::test]
     async fn a_body_that_is_not_finished_is_an_error() {
         for is_finished in [true, false] {
-            let (sender, body) = BodySender::channel(Real::start());
+            let (sender, body) = BodySender::channel(SystemRuntime::start());
             let produce =
                 async move { sender.send(b"rows").await && is_finished && sender.finish(b"").await };
             let (sent, received) = tokio::join!(produce, axum::body::to_bytes(body, 100));

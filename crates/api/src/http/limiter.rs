@@ -124,7 +124,7 @@ impl Limiter {
 #[cfg(test)]
 mod tests {
     use futures_util::FutureExt as _;
-    use holdfast_store::runtime::Real;
+    use holdfast_store::runtime::SystemRuntime;
 
     use super::*;
 
@@ -132,7 +132,7 @@ mod tests {
     async fn requests_over_the_limit_wait_for_a_turn_and_a_full_queue_is_rejected() {
         static LIMITER: Limiter = Limiter::new("tests", 1, READ_WAIT);
         let limiter = &LIMITER;
-        let runtime = Real::start();
+        let runtime = SystemRuntime::start();
         let running = limiter.admit(&*runtime).await.unwrap();
         let mut waiting: Vec<_> = (0..WAITING_MAX).map(|_| Box::pin(limiter.admit(&*runtime))).collect();
         assert!(waiting.iter_mut().all(|request| request.now_or_never().is_none()));

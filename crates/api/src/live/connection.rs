@@ -386,7 +386,8 @@ impl Connection {
             Leaving::GoodbyeSent => return Duration::from_millis(GOODBYE_WITHIN),
             Leaving::Stopping => return Duration::from_millis(CLOSE_WITHIN),
         }
-        let left = self.peer.expires.map(|expires| expires.since(self.state.runtime.patient()).max(1));
+        let left =
+            self.peer.expires.map(|expires| expires.since(self.state.runtime.now_without_jumps()).max(1));
         Duration::from_millis(left.unwrap_or(PING_EVERY).min(PING_EVERY))
     }
 
@@ -401,7 +402,7 @@ impl Connection {
             return Err(End::Gone);
         }
         self.renew();
-        if self.peer.expires.is_some_and(|expires| expires <= self.state.runtime.patient()) {
+        if self.peer.expires.is_some_and(|expires| expires <= self.state.runtime.now_without_jumps()) {
             return Err(End::Token);
         }
         self.out.frames.push(Message::Ping(bytes::Bytes::new()));

@@ -204,7 +204,7 @@ impl Connection {
             return;
         };
         self.mark(agent, session, Joined::Asked);
-        let id = self.state.draw_id();
+        let id = self.state.random_id();
         self.submit_as(session, &id, None, act, Some(agent.clone()));
     }
 
@@ -254,7 +254,7 @@ impl Connection {
         let state = Arc::clone(&self.state);
         let principal = self.peer.principal.clone();
         let act = Act::Leave { then: AfterLeave::Keep };
-        let request = ActRequest { by: principal.by.clone(), id: state.draw_id(), after: None, act };
+        let request = ActRequest { by: principal.by.clone(), id: state.random_id(), after: None, act };
         let left = state.sessions().ask(principal, session, request);
         state.runtime.spawn(Box::pin(async move {
             let _ = left.await;

@@ -108,7 +108,7 @@ impl Connection {
             Some(id) => acts::message_id(id),
             // Typing is not stored, so it needs no unique id.
             None if frame.op == Op::Typing => Ok(MessageId("typing".into())),
-            None => Ok(self.state.draw_id()),
+            None => Ok(self.state.random_id()),
         }
     }
 

@@ -179,7 +179,7 @@ impl ContactLog<'_> {
     /// refers to.
     async fn send(&self, change: Change) -> Result<Option<Written>, Problem> {
         use ContactError::{NoContact, NotMerged, SameContact, VersionConflict};
-        let request = ChangeRequest { author: self.author.to_owned(), id: self.state.draw_id(), change };
+        let request = ChangeRequest { author: self.author.to_owned(), id: self.state.random_id(), change };
         match self.router.change_contact(request).await {
             Ok(written) => Ok(Some(written)),
             Err(DirectoryError::Rejected(NoContact | NotMerged | SameContact)) => Ok(None),

@@ -71,7 +71,7 @@ impl Caller {
         self.share_redactions(&source.head, &target.head).await?;
         // A retry links again under a new id, because the target may have closed or the wait changed.
         let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
-        self.correct(request.target, self.state.draw_id(), None, Correction::Link(link)).await?;
+        self.correct(request.target, self.state.random_id(), None, Correction::Link(link)).await?;
         self.carry_over(&source, &target).await?;
         close_source(false).await
     }
@@ -90,7 +90,8 @@ impl Caller {
         let tags = merged_tags(&source.head, &target.head, &center).map(Act::Tags);
         for act in [copy, tags, assign].into_iter().flatten() {
             let principal = self.acting(Permission::Write)?;
-            let request = ActRequest { by: principal.by.clone(), id: self.state.draw_id(), after: None, act };
+            let request =
+                ActRequest { by: principal.by.clone(), id: self.state.random_id(), after: None, act };
             self.state.sessions().ask(principal, target.head.id, request).await?;
         }
         Ok(())

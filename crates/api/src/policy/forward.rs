@@ -101,7 +101,7 @@ impl Caller {
     async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
         let principal = self.acting(Permission::Write)?;
         let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
-        let request = ActRequest { by: principal.by.clone(), id: self.state.draw_id(), after: None, act };
+        let request = ActRequest { by: principal.by.clone(), id: self.state.random_id(), after: None, act };
         self.router.ask(principal, session, request).await?;
         Ok(())
     }

@@ -42,7 +42,7 @@ impl Key {
             (Some(id), _) => acts::message_id(id),
             (None, Some(key)) if key.len() <= 64 => acts::message_id(key),
             (None, Some(key)) => Ok(hashed("k-", key)),
-            (None, None) => Ok(state.draw_id()),
+            (None, None) => Ok(state.random_id()),
         }
     }
 

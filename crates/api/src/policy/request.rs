@@ -53,7 +53,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let path = session_of(parts, state).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-        let (claim, expires) = state.signer.open(token, state.runtime.patient())?;
+        let (claim, expires) = state.signer.open(token, state.runtime.now_without_jumps())?;
         let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
         let (Claim::Customer { session, party }
         | Claim::Resumed { session, party }

@@ -91,7 +91,7 @@ impl Roster {
             capacity: known.capacity,
             queues: known.serves().to_vec(),
         };
-        self.ask_agent(agent.clone(), state.draw_id(), act).await
+        self.ask_agent(agent.clone(), state.random_id(), act).await
     }
 
     /// Signs the device in if necessary, subscribes to the agent's journal, and returns the journal's summary.
@@ -119,7 +119,7 @@ impl Roster {
         let sign_out = async {
             for device in self.agent(agent.clone()).await?.devices {
                 if except != Some(device.as_str()) {
-                    self.ask_agent(agent.clone(), state.draw_id(), AgentAct::SignOut { device }).await?;
+                    self.ask_agent(agent.clone(), state.random_id(), AgentAct::SignOut { device }).await?;
                 }
             }
             Ok(())

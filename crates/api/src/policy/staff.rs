@@ -107,7 +107,7 @@ pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code
 
 fn may_be_behind(token: &str, state: &ApiState) -> bool {
     let center = state.center();
-    let has_other_password = || match state.signer.open(token, state.runtime.patient()) {
+    let has_other_password = || match state.signer.open(token, state.runtime.now_without_jumps()) {
         Ok((Claim::Staff { agent, password, .. }, _)) => center
             .agents
             .get(&agent)
@@ -145,7 +145,7 @@ fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
             origin: Origin::default(),
         });
     }
-    let (claim, expires) = state.signer.open(token, state.runtime.patient())?;
+    let (claim, expires) = state.signer.open(token, state.runtime.now_without_jumps())?;
     let Claim::Staff { agent, device, password, until } = claim else {
         return Err(Code::TokenInvalid);
     };

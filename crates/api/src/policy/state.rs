@@ -165,13 +165,13 @@ impl ApiState {
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Problem> {
         let (sender, result) = oneshot::channel();
-        self.runtime.beside(Box::new(move || drop(sender.send(work()))));
+        self.runtime.spawn_blocking(Box::new(move || drop(sender.send(work()))));
         result.await.map_err(|_| Code::Internal.into())
     }
 
     /// Generates a random id for a request without an id. A retry of such a request counts as a new request.
     #[must_use]
-    pub fn draw_id(&self) -> MessageId {
+    pub fn random_id(&self) -> MessageId {
         MessageId(format!("r-{:032x}", self.runtime.random()))
     }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::doubles::{Faulty, Memory};
 use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
 
@@ -44,11 +44,11 @@ impl Runtime for Clock {
         self.real.sleep(wait)
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send>) {
-        self.real.beside(work);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
+        self.real.spawn_blocking(work);
     }
 
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         panic!("{why}");
     }
 
@@ -66,7 +66,7 @@ pub struct Node {
 impl Node {
     pub fn start() -> Self {
         let store = Arc::new(Faulty::new(Arc::<Memory>::default()));
-        let clock = Arc::new(Clock { real: Real::start(), now: AtomicU64::new(MARCH) });
+        let clock = Arc::new(Clock { real: SystemRuntime::start(), now: AtomicU64::new(MARCH) });
         let log = AuditLog::start(store.clone(), clock.clone(), "n1");
         Self { store, clock, log }
     }

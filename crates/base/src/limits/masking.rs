@@ -3,6 +3,6 @@
 /// The owner keeps the unmasked text of this many messages per conversation in memory, for staff to view.
 pub const ORIGINALS: usize = 32;
 /// Milliseconds for which staff can see the unmasked text.
-pub const ORIGINAL_SHOWN: u64 = 900_000;
+pub const UNMASKED_VISIBLE_MS: u64 = 900_000;
 /// Maximum bytes of a custom masking pattern.
 pub const MASK_PATTERN_BYTES: usize = 4_096;

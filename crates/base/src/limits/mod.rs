@@ -255,7 +255,7 @@ pub const CLOCK_NEAR: u64 = 100;
 /// Milliseconds for which a jump of the system clock must persist before the node adopts the new time.
 pub const CLOCK_BELIEVED: u64 = 5_000;
 /// Milliseconds for which the expiry check of tokens ignores a forward jump of the system clock.
-pub const CLOCK_PATIENCE: u64 = 7 * 86_400_000;
+pub const CLOCK_JUMP_GRACE: u64 = 7 * 86_400_000;
 /// Each journal measures deadlines on its own monotonic clock, but dormant journals are woken by the wall
 /// clock. If the two clocks differ by more than this many milliseconds, a journal with a pending deadline
 /// stays in memory. Otherwise the journal would wake at the wrong time.

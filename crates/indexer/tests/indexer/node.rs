@@ -17,7 +17,7 @@ use holdfast_search::Request;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
 use holdfast_shard_api::record_month;
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::changes::{Change, ChangeState, Subject};
 use holdfast_store::store::journal::record;
 use holdfast_store::store::rows::{Batch, Mutation, Rows, embedded};
@@ -55,11 +55,11 @@ impl Runtime for Clock {
         self.real.sleep(wait / SPEED)
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send>) {
-        self.real.beside(work);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
+        self.real.spawn_blocking(work);
     }
 
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         panic!("{why}");
     }
 
@@ -125,7 +125,7 @@ impl Node {
         let directory = tempfile::tempdir().unwrap();
         let source = Source {
             store: embedded::open(embedded::Options::new(directory.path())).unwrap(),
-            clock: Arc::new(Clock { real: Real::start(), skipped: AtomicU64::new(0) }),
+            clock: Arc::new(Clock { real: SystemRuntime::start(), skipped: AtomicU64::new(0) }),
             version: AtomicU32::new(1),
             journals: Mutex::default(),
             center: Mutex::default(),

@@ -144,7 +144,7 @@ impl Files {
     /// The thread that does the work has failed.
     pub async fn without_links(&self, mut content: Vec<u8>) -> Result<Vec<u8>, FilesError> {
         let (done, result) = oneshot::channel();
-        self.runtime.beside(Box::new(move || {
+        self.runtime.spawn_blocking(Box::new(move || {
             holdfast_mail::credentials::overwrite_stored_links(&mut content);
             drop(done.send(content));
         }));

@@ -147,7 +147,7 @@ async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Op
 #[cfg(test)]
 mod tests {
     use holdfast_base::types::SessionId;
-    use holdfast_store::runtime::Real;
+    use holdfast_store::runtime::SystemRuntime;
     use holdfast_store::store::rows::embedded::{Options, open};
 
     use super::*;
@@ -156,7 +156,7 @@ mod tests {
     async fn any_byte_range_of_a_file_can_be_read() {
         let directory = tempfile::tempdir().unwrap();
         let rows = open(Options::new(directory.path())).unwrap();
-        let parts = Parts::new(RetryingStore::new(rows, Real::start()));
+        let parts = Parts::new(RetryingStore::new(rows, SystemRuntime::start()));
         let copy = FileCopy { session: SessionId([7; 16]), key: 5 };
         let all: Vec<u8> = (0..limits::FILE_PART * 2 + 99).map(|at| (at % 251) as u8).collect();
         let mut writer = parts.write(copy);

@@ -46,7 +46,7 @@ impl Sweeper {
     pub async fn run(self) {
         loop {
             self.runtime.sleep(Duration::from_millis(limits::SWEEP_EVERY)).await;
-            if self.router.keeps_house()
+            if self.router.runs_housekeeping()
                 && !self.router.journals().status().get().is_held()
                 && self.router.journals().status().get().active_pause(self.runtime.now()).is_none()
                 && let Err(error) = self.sweep(self.runtime.now()).await

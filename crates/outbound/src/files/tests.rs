@@ -12,7 +12,7 @@ use holdfast_conversation::session::event::{Actor, EventKind, Notice, SessionIni
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::background::erasure::Holds;
 use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::ReadError;
 use holdfast_store::store::rows::embedded::{Options, open};
 use parking_lot::Mutex;
@@ -66,7 +66,7 @@ async fn written(files: &Files) -> Upload {
 #[tokio::test]
 async fn only_orphaned_and_expired_files_are_swept() {
     let directory = tempfile::tempdir().expect("a directory");
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let rows = open(Options::new(directory.path())).expect("a store");
     let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
     let router = shards.router.clone();

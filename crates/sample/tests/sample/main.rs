@@ -10,7 +10,7 @@ use holdfast_conversation::session::{Head, RecordState};
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::record_month;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::{Options, open};
@@ -30,13 +30,15 @@ impl Store {
     async fn new() -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let rows = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).expect("a store");
-        let shards = holdfast_shard::start(Real::start(), rows.clone(), 4).await.expect("shards");
+        let shards = holdfast_shard::start(SystemRuntime::start(), rows.clone(), 4).await.expect("shards");
         Self { rows, router: shards.router, _folder: folder }
     }
 
     async fn fill(&self, conversations: u64, days: u64, end: Time) -> Filled {
         let plan = Plan::new(conversations, days, end).expect("a valid plan");
-        fill(&*self.rows, &*Real::start(), &self.router.secret(), plan, |_| {}).await.expect("a history")
+        fill(&*self.rows, &*SystemRuntime::start(), &self.router.secret(), plan, |_| {})
+            .await
+            .expect("a history")
     }
 
     /// The conversations of the month of `END`.

@@ -480,7 +480,7 @@ pub trait StaffRouter:
 
     /// Whether this node runs the cluster-wide housekeeping. Two nodes can safely run the housekeeping at the
     /// same time.
-    fn keeps_house(&self) -> bool;
+    fn runs_housekeeping(&self) -> bool;
 
     /// The secret that all nodes of the cluster share. The signing keys for tokens are derived from this
     /// secret.

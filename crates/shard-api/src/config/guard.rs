@@ -11,7 +11,7 @@ use holdfast_store::store::rows::{ReadError, Rows};
 
 use super::centers::Centers;
 use super::former::Wanted;
-use super::versions::{self, parse_beside, stopping};
+use super::versions::{self, parse_off_thread, stopping};
 use crate::api::{ApplyError, RequestError};
 
 const HISTORY_PAGE: usize = 100;
@@ -111,7 +111,7 @@ async fn restored_access(
     let (active, new) = (centers.declared(), new.clone());
     let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
     let gained =
-        parse_beside(store.1, bytes, move || new.grants_beyond(&active)).await.ok_or_else(stopping)?;
+        parse_off_thread(store.1, bytes, move || new.grants_beyond(&active)).await.ok_or_else(stopping)?;
     if !gained.is_empty() {
         versions::load_former(store, centers, &Wanted::AllAgents).await?;
     }
@@ -168,7 +168,7 @@ async fn discarded_changes(
     }
     let before = versions::version(store, centers, start).await?.unwrap_or_default();
     let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
-    let changes = parse_beside(store.1, bytes, move || center::discarded(&before, &active, &new));
+    let changes = parse_off_thread(store.1, bytes, move || center::discarded(&before, &active, &new));
     let describe =
         |change: center::Change| format!("{change} (discards a change made since version {start})");
     Ok(changes.await.ok_or_else(stopping)?.into_iter().map(describe).collect())

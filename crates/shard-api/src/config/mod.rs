@@ -28,6 +28,6 @@ pub async fn off_thread<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Option<T> {
     let (done, result) = oneshot::channel();
-    runtime.beside(Box::new(move || drop(done.send(work()))));
+    runtime.spawn_blocking(Box::new(move || drop(done.send(work()))));
     result.await.ok()
 }

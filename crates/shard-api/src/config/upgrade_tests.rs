@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures_util::FutureExt as _;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::{Provenance, VersionRow, text_hash};
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::doubles::{Faulty, Memory};
 
@@ -19,7 +19,7 @@ async fn old_store() -> (Arc<Memory>, Arc<dyn Runtime>) {
     let rows = Arc::new(Memory::default());
     let key = (KIND.into(), 1_u64.to_be_bytes().to_vec().into());
     rows.compare_and_set(holdfast_store::store::rows::Table::Config, key, None, TEXT.into()).await.unwrap();
-    (rows, Real::start())
+    (rows, SystemRuntime::start())
 }
 
 async fn pending(rows: &dyn Rows) -> Upgrade {

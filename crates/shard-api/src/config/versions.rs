@@ -55,7 +55,7 @@ pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers)
         if stored.version <= centers.current().version {
             continue;
         }
-        let parsed = parse_beside(runtime, stored.text.len(), move || decode(&stored)).await;
+        let parsed = parse_off_thread(runtime, stored.text.len(), move || decode(&stored)).await;
         let Parsed { mut center, mut warnings, .. } = parsed.ok_or_else(stopping)??;
         warnings.retain(|warning| !rows.is_encrypted() || warning.message != center::Problem::LITERAL_SECRET);
         let version = center.version;
@@ -195,7 +195,7 @@ pub fn text_partition(hash: &str) -> Bytes {
 }
 
 /// Parses a text of this size, on another thread if it is long. `None` if the node is stopping.
-pub(super) async fn parse_beside<T: Send + 'static>(
+pub(super) async fn parse_off_thread<T: Send + 'static>(
     runtime: &dyn Runtime,
     bytes: usize,
     parse: impl FnOnce() -> T + Send + 'static,
@@ -227,7 +227,7 @@ pub async fn apply(
     access: &Access,
     (base, text, provenance): (u64, String, Provenance),
 ) -> Result<u64, ApplyError> {
-    let parsed = parse_beside(runtime, text.len(), move || {
+    let parsed = parse_off_thread(runtime, text.len(), move || {
         read(&text, Origin::New)
             .map(|parsed| (level::required(&parsed), parsed.texts.concat(), parsed.center))
     });

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::FutureExt;
-use holdfast_store::runtime::{Real, Runtime, mpsc, oneshot};
+use holdfast_store::runtime::{Runtime, SystemRuntime, mpsc, oneshot};
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
@@ -162,7 +162,7 @@ async fn next(asked: &mut Asked) -> oneshot::Sender<Result<FenceState, ReadError
 
 fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
     let (asks, mut asked) = mpsc::channel(8);
-    let runtime: Arc<dyn Runtime> = Real::start();
+    let runtime: Arc<dyn Runtime> = SystemRuntime::start();
     let fence_checks = FenceChecks::start(&runtime, Arc::new(Gate(asks)), OF, pace(in_flight, 0));
     // `start` sends one fence check to detect whether the store responds synchronously. Discard it.
     drop(asked.try_recv());

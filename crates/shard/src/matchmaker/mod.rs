@@ -15,7 +15,7 @@ use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::queues::{QueueStats, QueueStatus};
 use holdfast_shard_api::config::centers::Centers;
-use holdfast_store::runtime::{Runtime, Steady, mpsc};
+use holdfast_store::runtime::{Runtime, SteadyClock, mpsc};
 
 use crate::services::local::LocalShards;
 
@@ -41,7 +41,7 @@ const PAUSE_MS: u64 = 5;
 pub struct MatchmakerTask {
     runtime: Arc<dyn Runtime>,
     /// The matchmaker's clock, so that setting the wall clock delays nobody.
-    steady: Steady,
+    steady: SteadyClock,
     local_shards: LocalShards,
     centers: Arc<Centers>,
     queue_stats: Arc<QueueStats>,
@@ -96,7 +96,7 @@ impl MatchmakerTask {
         (centers, queue_stats): (Arc<Centers>, Arc<QueueStats>),
         inbox: mpsc::Receiver<ToMatchmaker>,
     ) -> Self {
-        let steady = Steady::new(runtime.clone());
+        let steady = SteadyClock::new(runtime.clone());
         Self {
             started: runtime.now(),
             settled: steady.now().plus(SETTLE_FOR),

@@ -266,7 +266,7 @@ impl Membership {
         {
             self.services
                 .runtime
-                .give_up("another cluster was bootstrapped on this store and replaces this one");
+                .terminate("another cluster was bootstrapped on this store and replaces this one");
         }
     }
 
@@ -323,7 +323,7 @@ impl Membership {
         let generation = self.ownership_log.view().map.generation();
         match generation::stored(&*self.services.rows).await {
             Ok(Some(stored)) if stored.generation > generation => {
-                self.services.runtime.give_up("a later generation of the cluster has fenced this one");
+                self.services.runtime.terminate("a later generation of the cluster has fenced this one");
             }
             Ok(_) | Err(_) => tracing::warn!("this node was evicted; rejoining"),
         }

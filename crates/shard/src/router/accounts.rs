@@ -26,7 +26,7 @@ for_node_routers!(impl Accounts for Router {
     fn revoke(&self, revocation: Revocation) -> BoxFuture<Result<(), RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
-            let now = node.runtime.patient();
+            let now = node.runtime.now_without_jumps();
             let put = Box::pin(revocations::put(&*node.rows, &node.access, &revocation, now));
             match select(put, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
                 Either::Left((result, _)) => result,

@@ -182,7 +182,7 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().secret
     }
 
-    fn keeps_house(&self) -> bool {
+    fn runs_housekeeping(&self) -> bool {
         self.has_matchmaker()
     }
 });

@@ -319,7 +319,7 @@ mod tests {
     fn a_permit_rests_after_a_slow_read_but_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let queue = RecoveryQueue::new(holdfast_store::runtime::Real::start());
+            let queue = RecoveryQueue::new(holdfast_store::runtime::SystemRuntime::start());
             // Every read is slower than this.
             queue.width.lock().quickest = 0;
             queue.list(queue.next().await, async {}).await;
@@ -340,7 +340,7 @@ mod tests {
     fn a_failover_defers_recovery_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let queue = RecoveryQueue::new(holdfast_store::runtime::Real::start());
+            let queue = RecoveryQueue::new(holdfast_store::runtime::SystemRuntime::start());
             queue.defer();
             assert_eq!(queue.deferred_until.load(Ordering::Relaxed), 0);
             queue.few_until.store(u64::MAX, Ordering::Relaxed);
@@ -355,7 +355,7 @@ mod tests {
     fn there_are_many_permits_until_a_client_request_arrives() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let turns = RecoveryQueue::new(holdfast_store::runtime::Real::start());
+            let turns = RecoveryQueue::new(holdfast_store::runtime::SystemRuntime::start());
             let turn = turns.next().await.unwrap();
             assert_eq!(turns.gate.available_permits(), limits::RECOVERIES_UNASKED - 1);
             turns.asked();

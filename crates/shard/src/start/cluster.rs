@@ -56,7 +56,7 @@ pub struct NodeIdentity {
 }
 
 /// A running node of a cluster.
-pub struct Many {
+pub struct ClusterNode {
     /// Routes requests to the owner of any session.
     pub router: Arc<dyn StaffRouter>,
     /// Handles requests from other nodes.
@@ -75,11 +75,11 @@ pub struct Many {
 ///
 /// # Errors
 /// When the configuration cannot be read.
-pub async fn start_many(
+pub async fn start_cluster_node(
     (runtime, rows): (Arc<dyn Runtime>, Arc<dyn Rows>),
     ports: Ports,
     member: NodeIdentity,
-) -> Result<Many, StartError> {
+) -> Result<ClusterNode, StartError> {
     let owners = MapOwners::new(ports.ownership_log.clone(), &member.me.node.0);
     let seen: Arc<MapOwners> = owners.clone();
     let away = PeerShards::new(runtime.clone(), member.shards, (Arc::new(seen.clone()), ports.peers.clone()));
@@ -116,7 +116,7 @@ pub async fn start_many(
         isolated: isolated.clone(),
         vapid_key: |_| None,
     };
-    Ok(Many {
+    Ok(ClusterNode {
         edge_feed,
         router: Arc::new(ClusterRouter::on(search.clone(), services.clone())),
         serve: PeerServer::new(services, search),
@@ -127,7 +127,7 @@ pub async fn start_many(
     })
 }
 
-impl Many {
+impl ClusterNode {
     /// Hands over all shards, or stops their workers if no other node is up. Waits for at most `deadline`.
     pub async fn stop(self, deadline: Duration) {
         let (done, ended) = oneshot::channel();

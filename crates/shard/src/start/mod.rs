@@ -134,8 +134,8 @@ pub async fn start_reaching(
             match ended.how {
                 Some(End::Stopped) => {}
                 Some(End::UsedUp) => running.upgrade().iter().for_each(|workers| workers.renew(&ended)),
-                Some(End::Deposed) => node.give_up("the node was evicted"),
-                None => node.give_up("a shard worker failed"),
+                Some(End::Deposed) => node.terminate("the node was evicted"),
+                None => node.terminate("a shard worker failed"),
             }
         }
     }));

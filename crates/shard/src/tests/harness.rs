@@ -13,7 +13,7 @@ use holdfast_conversation::agent::event::{AgentAct, Stage};
 use holdfast_conversation::session::event::{Actor, Event, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 
@@ -64,7 +64,7 @@ impl Clock {
     pub fn new() -> Arc<Self> {
         let ahead = AtomicU64::new(0);
         let set = AtomicI64::new(0);
-        Arc::new(Self { real: Real::start(), ahead, set, moved: tokio::sync::Notify::new() })
+        Arc::new(Self { real: SystemRuntime::start(), ahead, set, moved: tokio::sync::Notify::new() })
     }
 
     /// Advances both the wall clock and monotonic time.
@@ -118,11 +118,11 @@ impl Runtime for ClockRuntime {
         })
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
-        self.0.real.beside(work);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        self.0.real.spawn_blocking(work);
     }
 
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         eprintln!("the node gives up: {why}");
     }
 

@@ -96,7 +96,7 @@ impl Lease for EpochLease {
     fn stamp(&self) -> BoxFuture<i64> {
         let mut stamps = self.stamps.lock();
         if !stamps.nearly_used_up() {
-            return Box::pin(std::future::ready(stamps.draw()));
+            return Box::pin(std::future::ready(stamps.next_stamp()));
         }
         let renewal = self.services.local_shards.renew_epoch(self.shard);
         Box::pin(renewal.then(|()| std::future::pending()))

@@ -47,7 +47,7 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{Msg, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::outbound::Answer;
 use holdfast_shard_api::history::reading::Opened;
-use holdfast_store::runtime::{Steady, mpsc, oneshot};
+use holdfast_store::runtime::{SteadyClock, mpsc, oneshot};
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::journal::lists::{ActiveList, ListClock};
 use holdfast_store::store::reading::Active;
@@ -172,7 +172,7 @@ pub struct Worker {
     shard: u16,
     epoch: Epoch,
     /// The monotonic time behind timers and each journal's clock.
-    steady: Steady,
+    steady: SteadyClock,
     /// What `steady` showed when the current work began. A message needs the time a dozen times.
     now: Time,
     /// Milliseconds by which the wall clock is ahead of `steady`, because it was adjusted.
@@ -244,7 +244,7 @@ impl Worker {
     /// The worker of a shard that was just granted.
     #[must_use]
     pub fn new(services: WorkerServices, shard: u16, epoch: Epoch, inbox: mpsc::Receiver<Msg>) -> Self {
-        let steady = Steady::new(services.runtime.clone());
+        let steady = SteadyClock::new(services.runtime.clone());
         Self {
             stamps: ListClock::new(epoch),
             center: services.centers.current(),

@@ -62,11 +62,11 @@ impl Runtime for Clock {
         Box::pin(tokio::time::sleep(wait))
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
         work();
     }
 
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         panic!("the node gave up: {why}");
     }
 

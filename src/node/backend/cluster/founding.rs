@@ -20,7 +20,7 @@ use holdfast_base::limits;
 use holdfast_cluster::transport::Peer;
 use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
 use holdfast_core::shard::generation::{self, GenerationError};
-use holdfast_core::shard::{Many, NodeIdentity, Ports, StartError, start_many};
+use holdfast_core::shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster_node};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::codec::cluster::Cluster as Row;
 use holdfast_store::store::rows::Rows;
@@ -113,11 +113,20 @@ impl Founding<'_> {
     }
 
     /// Starts the shards, and retries with backoff while the configuration cannot be read.
-    pub async fn start_shards(&self, ports: Ports, identity: NodeIdentity) -> Result<Many, StartError> {
+    pub async fn start_shards(
+        &self,
+        ports: Ports,
+        identity: NodeIdentity,
+    ) -> Result<ClusterNode, StartError> {
         let (mut backoff, longest) = limits::START_AGAIN_MS;
         let mut retries = 0;
         loop {
-            match start_many((self.runtime.clone(), self.rows.clone()), ports.clone(), identity.clone()).await
+            match start_cluster_node(
+                (self.runtime.clone(), self.rows.clone()),
+                ports.clone(),
+                identity.clone(),
+            )
+            .await
             {
                 Err(error @ StartError::Config(_)) if retries < CONFIG_RETRIES => {
                     self.wait_for(error.to_string())

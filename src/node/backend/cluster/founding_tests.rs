@@ -9,7 +9,7 @@ use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
 use holdfast_core::shard::generation;
 use holdfast_outbound::decisions::Location;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Slice, Swap, Table, WriteError,
     WriteRejection,
@@ -101,7 +101,7 @@ impl Seat {
             let started = Started::default();
             let node = Node { lifecycle: lifecycle.clone(), started: started.clone() };
             let peer = Peering { socket: Some(port(address).await), tls: None };
-            let runtime = Real::start();
+            let runtime = SystemRuntime::start();
             let at = runtime.clone();
             runtime.spawn(Box::pin(async move {
                 let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };

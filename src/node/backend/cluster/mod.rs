@@ -31,7 +31,7 @@ use holdfast_config::center;
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_core::shard::membership::Isolated;
 use holdfast_core::shard::takeovers::TakeoverLog;
-use holdfast_core::shard::{Many, NodeIdentity, Ports};
+use holdfast_core::shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_outbound::outbound::Outbound;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
@@ -264,7 +264,7 @@ fn me(settings: &Settings, peer: String) -> Join {
 }
 
 /// Hands over the shards and leadership, then disconnects.
-async fn stop(many: Many, wires: PeerNetwork, cluster: Cluster, deadline: Duration) {
+async fn stop(many: ClusterNode, wires: PeerNetwork, cluster: Cluster, deadline: Duration) {
     many.stop(deadline).await;
     watching::hand_over_leadership(&cluster).await;
     wires.detector.stop();

@@ -7,7 +7,7 @@ use std::path::Path;
 use holdfast_cluster::link::{ConnectionKind, DialError, HelloError, LinkState, Peer, TlsFault};
 use holdfast_cluster::ownership::{Command, Nonce};
 use holdfast_cluster::transport;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use tempfile::TempDir;
 
 use super::*;
@@ -66,12 +66,12 @@ impl TestMember {
         });
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
         let address = socket.local_addr().expect("the socket should be bound");
-        let apart = RaftThread::start(&*Real::start()).expect("the Raft thread should start");
+        let apart = RaftThread::start(&*SystemRuntime::start()).expect("the Raft thread should start");
         let wires = wires((&settings(name), apart), &[7; 32], mutual.as_deref())
             .expect("the peer network should start");
         wires.port.serve(socket);
         let config = holdfast_cluster::Config::new(name, &address.to_string());
-        let linked = Arc::new(RaftTransport::new(wires.dialer.clone(), Real::start()));
+        let linked = Arc::new(RaftTransport::new(wires.dialer.clone(), SystemRuntime::start()));
         let cluster = Cluster::open(&folder.path().join("raft"), config, linked)
             .await
             .expect("the Raft log should open");

@@ -13,7 +13,7 @@ use holdfast_base::types::SessionId;
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_shard_api::api::place;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::{BoxFuture, Rows};
 use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
@@ -104,7 +104,7 @@ async fn node_at(
         std::fs::create_dir(&settings.store.directory).expect("a directory");
         let socket = port(reserved.address()).await;
         let address = socket.local_addr().expect("the socket should be bound").to_string();
-        let runtime = Real::start();
+        let runtime = SystemRuntime::start();
         let lifecycle = Lifecycle::default();
         let peer = Peering { socket: Some(socket), tls: None };
         let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
@@ -159,7 +159,7 @@ async fn edge(name: &'static str, join: Vec<String>) -> Process<Built> {
     Process::start(async move {
         let settings = settings(name, &join);
         let lifecycle = Lifecycle::default();
-        start(&settings, Real::start(), (&lifecycle, None)).await.expect("the edge should start")
+        start(&settings, SystemRuntime::start(), (&lifecycle, None)).await.expect("the edge should start")
     })
     .await
 }
@@ -388,7 +388,7 @@ async fn edge_with_wrong_secret_is_rejected_with_reason() {
     let lifecycle = Lifecycle::default();
     let mut settings = settings("dmz", std::slice::from_ref(&node.what.address));
     settings.edge_secret = Some("another secret with enough letters".to_owned().into());
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let starting = start(&settings, runtime, (&lifecycle, None));
     tokio::select! {
         _ = starting => panic!("an edge with the wrong secret must not start"),
@@ -410,7 +410,7 @@ async fn the_tunnel_of_an_edge_serves_only_file_routes() {
     let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("a valid identity");
     let links = Links::new(Dialer::new(identity, None, Arc::default()), Arc::new(|_, _| {}));
     links.set_peers(&[Peer::new("a", 0, &node.what.address)]);
-    let tunnels = files::Tunnels::new(links, Real::start());
+    let tunnels = files::Tunnels::new(links, SystemRuntime::start());
     let own = |rest: &str| format!("/v1/sessions/{}/{rest}", cleo.session);
     for (path, token, status) in [
         (own("files"), cleo.token.as_str(), 200),

@@ -308,7 +308,7 @@ mod tests {
         let listener =
             crate::node::listeners::Listener::bind("ops", &router).expect("the port should be free");
         let url = listener.url();
-        let runtime = holdfast_store::runtime::Real::start();
+        let runtime = holdfast_store::runtime::SystemRuntime::start();
         let app = crate::node::listeners::App::Http(axum::Router::new().fallback(|| async { "{}" }));
         runtime.spawn(Box::pin(listener.serve(app, runtime.clone(), Default::default())));
         (url, made.cert.pem())

@@ -9,7 +9,7 @@ use clap::Subcommand;
 use holdfast_privacy::api::{Erasure, ErasureStatus, PrivacyRecord, PrivacyRecords, Replayed};
 use holdfast_privacy::certificate::{self, VerifyError};
 use holdfast_privacy::{Restored, export_file};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::routing::progress;
@@ -168,7 +168,7 @@ async fn send(node: &Node, record: &PrivacyRecord) -> anyhow::Result<Restored> {
 
 /// Returns the request when it has finished or stalled.
 async fn wait_for(node: &Node, id: &str) -> anyhow::Result<Erasure> {
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let mut erased = 0;
     let mut polls = 0;
     loop {

@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use clap::Args;
 use holdfast_base::text::normalize::line;
 use holdfast_spreadsheet::{BYTES_MAX, SheetError};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -211,7 +211,7 @@ async fn apply(node: &Node, options: &Import, preview: &Preview) -> anyhow::Resu
     let mut imported = 0;
     let mut passwords = csv::Writer::from_writer(Vec::new());
     for batch in rows.chunks(if options.kind == "contacts" { CONTACT_BATCH } else { usize::MAX }) {
-        let key = format!("{:032x}", Real::start().random());
+        let key = format!("{:032x}", SystemRuntime::start().random());
         let body = json!({ "rows": batch, "passwords": options.passwords });
         let send = || async {
             let request = node.request(Method::POST, &path, &[]).json(&body);

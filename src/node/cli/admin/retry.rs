@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use reqwest::StatusCode;
 
 use crate::node::cli::remote::ErrorResponse;
@@ -31,7 +31,9 @@ pub(in crate::node::cli) async fn with_retries<T, F: Future<Output = anyhow::Res
 ) -> anyhow::Result<T> {
     for pause in PAUSES {
         match request().await {
-            Err(error) if is_retried(&error) => Real::start().sleep(Duration::from_millis(pause)).await,
+            Err(error) if is_retried(&error) => {
+                SystemRuntime::start().sleep(Duration::from_millis(pause)).await
+            }
             result => return result,
         }
     }

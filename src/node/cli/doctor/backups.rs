@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::status::{self, StoreStatus};
 
@@ -47,7 +47,7 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
     let location = existing_location(settings)
         .map_err(|error| format!("{error:#}"))?
         .ok_or_else(|| format!("{at} does not exist; a starting node must be able to create it"))?;
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let check = async {
         if test_write {
             location.test_write().await.map_err(|error| format!("a test write failed: {error}"))?;
@@ -64,7 +64,7 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
 /// There are no findings if the store cannot be read, which other checks report.
 pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Vec<Finding> {
     let Some(status) = read_status(reader).await else { return Vec::new() };
-    let now = Real::start().now();
+    let now = SystemRuntime::start().now();
     let mut findings = vec![
         age("backup_age", "backup", status.backed_up_at, now, BACKUP_AGE),
         age("repair_age", "repair", status.repaired_at, now, REPAIR_AGE),

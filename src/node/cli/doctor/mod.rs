@@ -17,7 +17,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use serde_json::json;
 
 use super::super::backend::cassandra::{cluster_config, options, placement};
@@ -122,7 +122,7 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let (of_keys, cipher) = encryption::of_cassandra(settings, reader).await;
     findings.extend(of_keys);
     let reader = RowReader { cipher: cipher.as_ref(), ..reader };
-    match preflight::check(&session, &Real::start(), cluster_config(settings), reader.cipher).await {
+    match preflight::check(&session, &SystemRuntime::start(), cluster_config(settings), reader.cipher).await {
         Ok((facts, found)) => {
             let sized = preflight::checks::thresholds(&facts, configuration::size(reader).await.unwrap_or(0));
             findings

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::embedded::Untouched;
 
@@ -23,7 +23,7 @@ pub(super) async fn of_cassandra(settings: &Settings) -> Vec<Finding> {
     let knows_log =
         settings.decision_log.at().is_some() || matches!(existing_location(settings), Ok(Some(_)));
     let check = async { Some(findings(settings, &*store(settings).await.ok()?.rows, knows_log).await) };
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     tokio::select! {
         found = check => found.unwrap_or_default(),
         () = runtime.sleep(TIMEOUT) => Vec::new(),
@@ -39,7 +39,7 @@ pub(super) async fn of_embedded(settings: &Settings) -> Vec<Finding> {
 
 async fn findings(settings: &Settings, rows: &dyn Rows, knows_log: bool) -> Vec<Finding> {
     let mut findings = Vec::new();
-    if knows_log && let Ok(Some(found)) = unprepared::check(settings, &*Real::start(), rows).await {
+    if knows_log && let Ok(Some(found)) = unprepared::check(settings, &*SystemRuntime::start(), rows).await {
         findings.push(Finding::refuse("decision_log", found.to_string()).on_page(backups::PAGE));
     }
     if let Ok(Some(found)) = Upgrade::find(rows).await

@@ -19,7 +19,7 @@ use holdfast_outbound::outbound::knowledge::assist::ModelMasks;
 use holdfast_outbound::outbound::knowledge::embeddings::{BATCH, Embedder};
 use holdfast_outbound::outbound::knowledge::search::{Library, Search, generate};
 use holdfast_outbound::outbound::model::Feature;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use serde::Serialize;
 
 use super::{LINES, add, export, print_problems, read, wrong};
@@ -107,7 +107,7 @@ pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
         eprintln!("warning: {} labels name no article, such as `{first}`", unknown.len());
     }
     let center = Arc::new(options.center());
-    let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::sign);
+    let outbound = Outbound::new(SystemRuntime::start(), holdfast_api::auth::links::sign);
     let vectors = match Embedder::new(&outbound, &center) {
         Some(embedder) => Some(Arc::new(embed(&embedder, &catalog).await?)),
         None => None,

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use clap::Args;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use indicatif::ProgressBar;
 
 use crate::node::cli::remote::Node;
@@ -103,7 +103,7 @@ pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let requested: Rebuild = node.post("/statistics/rebuild", &range).await?;
     let bar = progress(None, "journals");
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     loop {
         let status: Status = with_retries(|| node.get(STATUS, &[])).await.context(
             "the rebuild continues, but its progress is unknown; run `holdfast statistics status`",
@@ -133,7 +133,7 @@ async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
         if let Ok(response) = request().await {
             return Ok(response);
         }
-        Real::start().sleep(RETRY_AFTER).await;
+        SystemRuntime::start().sleep(RETRY_AFTER).await;
     }
     request().await
 }

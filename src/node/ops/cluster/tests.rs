@@ -3,7 +3,7 @@
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 
@@ -57,7 +57,7 @@ impl Admit for TestTokens {
 }
 
 async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let ops = Ops::new(Lifecycle::default(), runtime.clone());
     ops.open(Inside {
         router: router().await,
@@ -74,7 +74,7 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
 
 /// Returns the router that `Inside` requires. These tests never call the router.
 async fn router() -> Arc<dyn StaffRouter> {
-    holdfast_core::shard::start(Real::start(), crate::node::temporary_store::store(), 1)
+    holdfast_core::shard::start(SystemRuntime::start(), crate::node::temporary_store::store(), 1)
         .await
         .expect("the shards must start")
         .router

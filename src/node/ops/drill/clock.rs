@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_store::runtime::{Real, Runtime, system_clock};
+use holdfast_store::runtime::{Runtime, SystemRuntime, system_clock};
 
 /// The shift in milliseconds.
 static AHEAD_MS: AtomicI64 = AtomicI64::new(0);
@@ -15,7 +15,7 @@ static UNTIL: AtomicU64 = AtomicU64::new(0);
 /// The runtime of a node. A drill can shift its clock only if `drills` (`node.drills`) is true.
 #[must_use]
 pub fn runtime(drills: bool) -> Arc<dyn Runtime> {
-    if drills { Real::with_clock(read) } else { Real::start() }
+    if drills { SystemRuntime::with_clock(read) } else { SystemRuntime::start() }
 }
 
 /// Shifts the clock for `duration`, replacing any earlier shift.

@@ -27,7 +27,7 @@ const ATTACH_PAUSE: Duration = Duration::from_millis(20);
 /// error says why the helper failed.
 pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
     let (sender, receiver) = oneshot::channel();
-    runtime.beside(Box::new(move || {
+    runtime.spawn_blocking(Box::new(move || {
         let mut helper = match helper(within) {
             Ok(helper) => helper,
             // Ignore a failed send, because the caller may have been canceled.

@@ -1,6 +1,6 @@
 //! Tests the drill lock, and the faults of the store and the clock.
 
-use holdfast_store::runtime::{Real, system_clock};
+use holdfast_store::runtime::{SystemRuntime, system_clock};
 use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows, WriteError, WriteRejection};
 
 use super::store::{FaultyStore, Trouble, end, trouble};
@@ -36,7 +36,7 @@ fn unknown_and_out_of_range_faults_are_rejected() {
 
 #[tokio::test]
 async fn a_store_fault_applies_until_it_is_cleared() {
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let rows = FaultyStore::around(crate::node::temporary_store::store(), runtime.clone(), true);
     let batch = || Batch { mutations: Vec::new() };
     let of = FenceKey { generation: 1, number: 1 };
@@ -63,7 +63,7 @@ async fn a_store_fault_applies_until_it_is_cleared() {
 async fn the_store_is_wrapped_only_if_drills_are_enabled() {
     let store: Arc<dyn Rows> = crate::node::temporary_store::store();
     let is_wrapped =
-        |drills| !Arc::ptr_eq(&store, &FaultyStore::around(store.clone(), Real::start(), drills));
+        |drills| !Arc::ptr_eq(&store, &FaultyStore::around(store.clone(), SystemRuntime::start(), drills));
     assert_eq!([true, false].map(is_wrapped), [true, false]);
 }
 

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::center::StaffRole;
-use holdfast::runtime::{Real, Runtime};
+use holdfast::runtime::{Runtime, SystemRuntime};
 use holdfast::session::event::{Actor, EventKind, SessionInit};
 use holdfast::session::input::{Act, ActRequest};
 use holdfast::shard::api::outbound::NoOutbound;
@@ -64,7 +64,7 @@ impl Run {
     /// Uses a random salt.
     pub fn new(points: Vec<String>) -> Self {
         let (options, salt) =
-            runtime().block_on(async { (keyspace::prepared(points).await, Real::start().random()) });
+            runtime().block_on(async { (keyspace::prepared(points).await, SystemRuntime::start().random()) });
         Self::on(options, salt)
     }
 
@@ -99,12 +99,13 @@ impl Run {
         fence_checks: CheckPace,
         over: impl FnOnce(Arc<dyn Rows>) -> Arc<dyn Rows>,
     ) -> Node {
-        let store = Cassandra::open(Real::start(), self.options.clone(), unchecked());
+        let store = Cassandra::open(SystemRuntime::start(), self.options.clone(), unchecked());
         store.reachable().await;
         let rows = Arc::new(Corner { store, salt: self.salt });
         self.found(&*rows).await;
         let how = holdfast::shard::Options { shards: Harness::SHARDS, fence_checks };
-        let test_runtime = Arc::new(TestRuntime { real: Real::start(), gave_up: AtomicBool::new(false) });
+        let test_runtime =
+            Arc::new(TestRuntime { real: SystemRuntime::start(), gave_up: AtomicBool::new(false) });
         let shards = started(&test_runtime, &over(rows.clone()), how).await;
         let router = shards.router;
         let generation = shards.generation;
@@ -252,7 +253,7 @@ pub fn runtime() -> tokio::runtime::Runtime {
     builder.worker_threads(2).enable_all().build().expect("the runtime should be built")
 }
 
-/// The real runtime, except that `give_up` sets a flag instead of exiting.
+/// The real runtime, except that `terminate` sets a flag instead of exiting.
 struct TestRuntime {
     real: Arc<dyn Runtime>,
     gave_up: AtomicBool,
@@ -275,11 +276,11 @@ impl Runtime for TestRuntime {
         self.real.sleep(wait)
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
-        self.real.beside(work);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        self.real.spawn_blocking(work);
     }
 
-    fn give_up(&self, _: &str) {
+    fn terminate(&self, _: &str) {
         self.gave_up.store(true, Ordering::SeqCst);
     }
 

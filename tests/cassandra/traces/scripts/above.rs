@@ -13,7 +13,7 @@ use holdfast::edge::ApiState;
 use holdfast::edge::auth::token::Signer;
 use holdfast::edge::policy::Key;
 use holdfast::edge::policy::ids::Caller;
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::session::event::EventKind;
 use holdfast::session::input::Act;
 use holdfast::shard::api::RequestError;
@@ -47,7 +47,7 @@ async fn created(node: &Node, keyed: bool) -> SessionId {
     let signer = Signer::new(&node.router.secret());
     let router = node.router.clone();
     let audit = Arc::new(|_| {});
-    let edge = ApiState::new((router, signer), Real::start(), audit, Default::default(), None);
+    let edge = ApiState::new((router, signer), SystemRuntime::start(), audit, Default::default(), None);
     let key = Key(keyed.then(|| "a key of 128 random bits".to_owned()));
     let id = key.session(&edge, "support", &Caller::Anonymous);
     let id = id.unwrap_or_else(|_| panic!("the idempotency key was rejected"));

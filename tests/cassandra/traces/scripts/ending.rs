@@ -102,7 +102,7 @@ pub async fn a_found_record_is_trusted_and_unlisted(play: &Play<'_>, kept: bool)
     let mut e1 = Owner::new(play, 2);
     play.land(&e0.list(), &AB).await;
     finishes(play, &e0, &mut e1, kept).await;
-    let timestamp = e1.stamps.draw();
+    let timestamp = e1.stamps.next_stamp();
     play.land(&play.unlisting(e0.place, timestamp), &BC).await;
     play.history.listed(play.lists(BC).await || e1.finds_record(BC).await);
 }

@@ -42,7 +42,7 @@ pub async fn timestamps_from_clocks(play: &Play<'_>, kept: bool) {
     let far = i64::MAX - 4_000;
     let unlisting = if kept { e0.unlist() } else { play.unlisting(e0.place, far + 2_000) };
     let mut e1 = next(play, &e0).await;
-    let stamp = if kept { e1.stamps.draw() } else { far + 1_000 };
+    let stamp = if kept { e1.stamps.next_stamp() } else { far + 1_000 };
     let own = e1.list_at(e0.place, stamp);
     play.land(&own, &AB).await;
     goes_on(play, &mut e1).await;

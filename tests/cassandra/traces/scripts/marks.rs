@@ -33,7 +33,7 @@ pub async fn the_last_delete_is_early(play: &Play<'_>, kept: bool) {
 /// wake-up was stored before any later owner read the wake-up list.
 pub async fn a_row_is_deleted_without_a_look(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
-    let wakeup = play.wakeup(e0.stamps.draw());
+    let wakeup = play.wakeup(e0.stamps.next_stamp());
     play.fence(e0.incarnation, AB).await;
     let dormant = play.sleeps(AB).await;
     play.land(&wakeup, &AB).await;
@@ -108,7 +108,7 @@ fn others_have_gone(owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
 /// Stores the mark, if it has advanced.
 async fn marks(play: &Play<'_>, owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
     if let Some(mark) = listing.advance(owner.stamps.next()) {
-        let timestamp = owner.stamps.draw();
+        let timestamp = owner.stamps.next_stamp();
         play.land(&play.mark(mark, timestamp), &AB).await;
     }
 }

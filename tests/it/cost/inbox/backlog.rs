@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures_util::{StreamExt as _, stream};
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::Real;
+use holdfast::runtime::SystemRuntime;
 use holdfast::session::{Excerpt, Head, Inbox, Mark, ParkStage, Parking, Preview, RecordState};
 use holdfast::shard::{ListHint, dated_workbin_rows, record_month};
 use holdfast::store::codec::encode_head;
@@ -104,7 +104,7 @@ pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
 
 /// The milliseconds of a request, and its response.
 async fn timed(node: &Node, path: &str) -> (u64, Answer) {
-    let clock = Real::start();
+    let clock = SystemRuntime::start();
     let request = ask("GET", &format!("{}{path}", node.staff())).bearer(KEY);
     let began = clock.monotonic();
     let response = request.send().await;
@@ -146,7 +146,7 @@ async fn measure_views(node: &Node) -> bool {
 
 /// Rewrites five conversations a second, all over the backlog.
 async fn keep_changing(store: &dyn Rows, size: Size, filled: Time) {
-    let clock = Real::start();
+    let clock = SystemRuntime::start();
     for number in (0..size.open).cycle() {
         let mutations = conversation(number, size, filled, Some(clock.now()));
         drop(store.write(Batch { mutations }).await);
@@ -191,7 +191,7 @@ async fn measure_desks(node: &Node, agents: u64) -> bool {
         desks.extend(stream::iter(team).map(open_desk).buffered(16).collect::<Vec<_>>().await);
         for _ in 0..periods {
             let before = traffic(node).await;
-            Real::start().sleep(Duration::from_millis(15 * agents)).await;
+            SystemRuntime::start().sleep(Duration::from_millis(15 * agents)).await;
             let after = traffic(node).await;
             let reads = after[0] - before[0];
             let rows = after[1] - before[1];
@@ -211,7 +211,7 @@ async fn measure_desks(node: &Node, agents: u64) -> bool {
 async fn inbox_benchmark() {
     let server = std::env::var("HOLDFAST_CASSANDRA").expect("HOLDFAST_CASSANDRA is set");
     let open: u64 = std::env::var("INBOX_OPEN").map_or(20_000, |it| it.parse().expect("a number"));
-    let clock = Real::start();
+    let clock = SystemRuntime::start();
     let size = Size { open, completed: 5 * open, agents: open / 20, days: 20 };
     let keyspace = format!("hf_inbox_{}", clock.now().0);
     let settings = [

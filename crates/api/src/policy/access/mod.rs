@@ -83,7 +83,7 @@ impl Grant {
 
     /// Whether the grant is still valid.
     pub fn check(&self, state: &ApiState) -> Result<(), Lapse> {
-        if self.expires.is_some_and(|expires| expires <= state.runtime.patient()) {
+        if self.expires.is_some_and(|expires| expires <= state.runtime.now_without_jumps()) {
             return Err(Lapse::Ended);
         }
         let principal = self.holder.principal(state).ok_or(Lapse::Ended)?;
@@ -130,7 +130,10 @@ impl Grant {
 pub async fn expiry(state: &ApiState, expires: Option<Time>) {
     match expires {
         Some(expires) => {
-            state.runtime.sleep(Duration::from_millis(expires.since(state.runtime.patient()))).await;
+            state
+                .runtime
+                .sleep(Duration::from_millis(expires.since(state.runtime.now_without_jumps())))
+                .await;
         }
         None => std::future::pending().await,
     }

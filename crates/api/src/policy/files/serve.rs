@@ -246,7 +246,7 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
 /// Returns the file that a link refers to. Returns `None` if the link is invalid, has expired, or belongs to
 /// a staff member who has lost access.
 fn open_link(state: &ApiState, token: &str) -> Option<SharedFile> {
-    let (Claim::File(file), _) = state.signer.open(token, state.runtime.patient()).ok()? else {
+    let (Claim::File(file), _) = state.signer.open(token, state.runtime.now_without_jumps()).ok()? else {
         return None;
     };
     file.grant.as_ref().is_none_or(|grant| grant.check(state).is_ok()).then_some(file)
@@ -358,7 +358,7 @@ pub async fn repeat_removal(
     let noted = files.note(copy).await?;
     if is_shared {
         let act = Act::RemoveFile { file: seq };
-        let request = ActRequest { by: principal.by.clone(), id: state.draw_id(), after: None, act };
+        let request = ActRequest { by: principal.by.clone(), id: state.random_id(), after: None, act };
         match state.sessions().ask(principal, copy.session, request).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::NoFile)) => {}
             Err(error) => return Err(error.into()),

@@ -25,7 +25,7 @@ impl FromRequestParts<Arc<ApiState>> for IdempotencyKey {
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let Key(given) = Key::from_request_parts(parts, state).await?;
-        Ok(Self(given.unwrap_or_else(|| state.draw_id().0)))
+        Ok(Self(given.unwrap_or_else(|| state.random_id().0)))
     }
 }
 

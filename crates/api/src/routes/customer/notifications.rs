@@ -111,7 +111,7 @@ async fn resume(
     Session(addressed): Session,
     Body(body): Body<ResumeLink>,
 ) -> Result<Response, Problem> {
-    let (claim, _) = state.signer.open(&body.token, state.runtime.patient())?;
+    let (claim, _) = state.signer.open(&body.token, state.runtime.now_without_jumps())?;
     let (Claim::Resume { session, party } | Claim::Emailed { session, party, purpose: Purpose::Resume, .. }) =
         claim
     else {
@@ -203,7 +203,7 @@ fn subscriber<'a>(
     params: &'a Params,
 ) -> Result<(PartyId, &'a str, Option<u64>), Problem> {
     let token = params.text("token").ok_or(Code::TokenMissing)?;
-    let (session, party, address) = match state.signer.open(token, state.runtime.patient())?.0 {
+    let (session, party, address) = match state.signer.open(token, state.runtime.now_without_jumps())?.0 {
         Claim::Unsubscribe { session, party } => (session, party, None),
         Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe } => {
             (session, party, Some(address))
@@ -235,7 +235,7 @@ pub(crate) async fn ask(
     party: PartyId,
     act: Act,
 ) -> Result<(), RequestError> {
-    let request = ActRequest { by: Actor::Party(party), id: state.draw_id(), after: None, act };
+    let request = ActRequest { by: Actor::Party(party), id: state.random_id(), after: None, act };
     state.sessions().ask(customer(party), session, request).await.map(drop)
 }
 

@@ -53,7 +53,7 @@ async fn rate(
     Session(addressed): Session,
     Body(body): Body<LinkRating>,
 ) -> Result<StatusCode, Problem> {
-    let (claim, _) = state.signer.open(&body.token, state.runtime.patient())?;
+    let (claim, _) = state.signer.open(&body.token, state.runtime.now_without_jumps())?;
     let Claim::Rating { session, party, address } = claim else {
         return Err(Code::TokenInvalid.into());
     };

@@ -189,7 +189,7 @@ async fn join(
     key: Key,
     Body(body): Body<bodies::Join>,
 ) -> Result<Response, Problem> {
-    let (claim, _) = state.signer.open(&body.invitation, state.runtime.patient())?;
+    let (claim, _) = state.signer.open(&body.invitation, state.runtime.now_without_jumps())?;
     let Claim::Invitation { session, nick } = claim else {
         return Err(Problem { field: Some("invitation".into()), ..Code::TokenInvalid.into() });
     };
@@ -270,7 +270,7 @@ async fn renew(
 ) -> Result<Response, Problem> {
     if caller.is_resumed {
         let token = crate::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
-        let (claim, _) = state.signer.open(token, state.runtime.patient())?;
+        let (claim, _) = state.signer.open(token, state.runtime.now_without_jumps())?;
         return super::notifications::resumed(&state, caller.session, caller.party, &claim).await;
     }
     let summary = state.sessions().summary(caller.principal(), caller.session).await?;

@@ -53,7 +53,7 @@ impl Chat {
     /// Verifies a key. A key that is older than `RENEWED_AFTER` is replaced.
     pub fn open(state: &ApiState, key: Option<&str>) -> Result<Self, Problem> {
         let key = key.ok_or(Code::TokenMissing)?;
-        let (claim, expires) = state.signer.open(key, state.runtime.patient())?;
+        let (claim, expires) = state.signer.open(key, state.runtime.now_without_jumps())?;
         let Claim::Customer { session, party } = claim else { return Err(Code::TokenInvalid.into()) };
         if expires.since(state.runtime.now()) < KEY - RENEWED_AFTER {
             return Ok(Self::begun(state, session, party));

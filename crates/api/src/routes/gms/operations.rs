@@ -309,7 +309,7 @@ async fn write_once(
             }
         }
     }
-    Ok(ask(state, chat, state.draw_id(), &act).await?)
+    Ok(ask(state, chat, state.random_id(), &act).await?)
 }
 
 async fn ask(state: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {

@@ -44,7 +44,7 @@ pub fn starts_upstream(state: &ApiState, old: &Upstream) -> bool {
 /// Whether a `secureKey` belongs to the upstream server, which is true of any key that Holdfast did not
 /// issue.
 pub fn owns_key(state: &ApiState, key: &str) -> bool {
-    state.signer.open(key, state.runtime.patient()).err() == Some(Code::TokenInvalid)
+    state.signer.open(key, state.runtime.now_without_jumps()).err() == Some(Code::TokenInvalid)
 }
 
 /// Forwards a request and returns the response, both unchanged.

@@ -88,13 +88,13 @@ impl Faults {
     }
 
     /// Runs a fault in the background, concurrently with later ones.
-    fn beside<F: Future<Output = ()> + Send + 'static>(&self, what: impl FnOnce(Self) -> F) {
+    fn in_background<F: Future<Output = ()> + Send + 'static>(&self, what: impl FnOnce(Self) -> F) {
         let mine = Self { rng: self.rng.fork(), ..self.clone() };
         self.cluster.spawn(what(mine));
     }
 
     fn restart_later(&self, name: String, from: u64, to: u64) {
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((from, to)).await;
             faults.cluster.start(&name).await;
         });
@@ -112,7 +112,7 @@ impl Faults {
 
     fn noticed(&self, name: String, from: u64, to: u64) {
         let incarnation = self.cluster.log().incarnation_of(&name);
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((from, to)).await;
             if faults.cluster.log().incarnation_of(&name) == incarnation {
                 faults.cluster.depose(&name, Reason::Silent);
@@ -140,7 +140,7 @@ impl Faults {
 
     fn drain(&self) {
         let Some(node) = self.victim() else { return };
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.cluster.drain(&node.name).await;
             faults.restart_later(node.name, 100, 2_000);
         });
@@ -153,7 +153,7 @@ impl Faults {
         self.ways(&node.name, true);
         node.seat.cut(true);
         self.noticed(node.name.clone(), 200, 1_500);
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((500, 8_000)).await;
             node.seat.cut(false);
             faults.ways(&node.name, false);
@@ -175,7 +175,7 @@ impl Faults {
         let from = from.clone();
         let to = to.clone();
         self.cluster.net().cut(&from, &to, true);
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((500, 6_000)).await;
             faults.cluster.net().cut(&from, &to, false);
         });
@@ -189,7 +189,7 @@ impl Faults {
         if self.rng.happens(500) {
             self.noticed(node.name.clone(), 100, 1_500);
         }
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((200, 6_000)).await;
             node.port.cut(false);
         });
@@ -203,7 +203,7 @@ impl Faults {
         }
         self.world.note("the store is silent");
         self.cluster.silence(true);
-        self.beside(move |faults| async move {
+        self.in_background(move |faults| async move {
             faults.pause(if long { (62_000, 90_000) } else { (200, 3_000) }).await;
             faults.cluster.silence(false);
         });
@@ -216,7 +216,7 @@ impl Faults {
         self.world.note(&format!("the clock of {} is set to {ahead} ms", node.name));
         self.cluster.coverage().see("a clock was set");
         node.process.set_clock(ahead);
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((500, 20_000)).await;
             node.process.set_clock(faults.rng.below(3_000));
         });
@@ -227,7 +227,7 @@ impl Faults {
         if !self.cluster.store().down(at, true) {
             return;
         }
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((300, 8_000)).await;
             faults.cluster.store().down(at, false);
         });
@@ -235,7 +235,7 @@ impl Faults {
 
     fn storm(&self) {
         self.fault_rates(FaultRates::STORM);
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             faults.pause((300, 4_000)).await;
             if !faults.is_over() {
                 faults.fault_rates(FaultRates::ROUGH);
@@ -250,7 +250,7 @@ impl Faults {
     /// Waits until a session is becoming dormant, then evicts all nodes and cuts them off from the store. The
     /// next owner finds both the session's active-list row and its wake-up.
     fn evict_during_dormancy(&self) {
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             for _ in 0..PATIENCE {
                 if faults.is_over() {
                     return;
@@ -286,7 +286,7 @@ impl Faults {
     /// Evicts several owners in a row, each before its takeover is complete.
     fn quick_takeovers(&self) {
         self.fault_rates(FaultRates::STORM);
-        self.beside(|faults| async move {
+        self.in_background(|faults| async move {
             for _ in 0..faults.rng.between(2, 5) {
                 if faults.is_over() {
                     return;

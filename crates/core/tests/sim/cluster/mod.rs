@@ -13,7 +13,7 @@ use holdfast_core::center::level::NEWEST;
 use holdfast_core::runtime::Runtime;
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_core::shard::takeovers::TakeoverLog;
-use holdfast_core::shard::{Many, NodeIdentity, Ports, generation, start_many};
+use holdfast_core::shard::{ClusterNode, NodeIdentity, Ports, generation, start_cluster_node};
 use holdfast_ownership::{Addresses, Command, Join, NodeName, Nonce, Reason};
 use parking_lot::Mutex;
 
@@ -45,7 +45,7 @@ struct Inner {
     coverage: Coverage,
     secret: [u8; 32],
     groups: AtomicU64,
-    running: Mutex<BTreeMap<String, Many>>,
+    running: Mutex<BTreeMap<String, ClusterNode>>,
     /// The nodes that are starting. This prevents two faults from restarting the same node concurrently.
     starting: Mutex<BTreeSet<String>>,
 }
@@ -126,7 +126,7 @@ impl Cluster {
             let ports = self.ports(name, &process, &seat);
             let runtime: Arc<dyn Runtime> = process.clone();
             let rows = port.rows();
-            let started = process.within(start_many((runtime, rows), ports, membership)).await;
+            let started = process.within(start_cluster_node((runtime, rows), ports, membership)).await;
             match started {
                 Some(Ok(many)) => {
                     let serve = many.serve.clone();

@@ -91,16 +91,16 @@ impl Runtime for Process {
         Box::pin(self.world.sleep(wait))
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
         self.spawn(Box::pin(async move { work() }));
     }
 
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         self.world.note(&format!("a process gives up: {why}"));
         self.kill();
     }
 
     fn random(&self) -> u128 {
-        (u128::from(self.rng.draw()) << 64) | u128::from(self.rng.draw())
+        (u128::from(self.rng.next_u64()) << 64) | u128::from(self.rng.next_u64())
     }
 }

@@ -12,17 +12,17 @@ impl Rng {
     /// A generator with this seed.
     pub fn new(seed: u64) -> Self {
         let rng = Self(Arc::new(Mutex::new(seed ^ 0x5851_f42d_4c95_7f2d)));
-        rng.draw();
+        rng.next_u64();
         rng
     }
 
     /// An independent generator, whose use does not affect this one.
     pub fn fork(&self) -> Self {
-        Self::new(self.draw())
+        Self::new(self.next_u64())
     }
 
     /// 64 random bits, by splitmix64.
-    pub fn draw(&self) -> u64 {
+    pub fn next_u64(&self) -> u64 {
         let mut state = self.0.lock();
         *state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = *state;
@@ -33,7 +33,7 @@ impl Rng {
 
     /// A number below `end`, or 0 if `end` is 0.
     pub fn below(&self, end: u64) -> u64 {
-        if end == 0 { 0 } else { self.draw() % end }
+        if end == 0 { 0 } else { self.next_u64() % end }
     }
 
     /// A number in `from..to`.

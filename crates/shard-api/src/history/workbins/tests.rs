@@ -36,10 +36,10 @@ impl Runtime for World {
     fn sleep(&self, _: Duration) -> Pin<Box<dyn Future<Output = ()> + Send>> {
         unreachable!("a reader does not wait");
     }
-    fn beside(&self, work: Box<dyn FnOnce() + Send>) {
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
         work();
     }
-    fn give_up(&self, why: &str) {
+    fn terminate(&self, why: &str) {
         panic!("{why}");
     }
     fn random(&self) -> u128 {

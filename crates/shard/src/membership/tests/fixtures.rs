@@ -13,7 +13,7 @@ use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_shard_api::wire::Answer as Read;
-use holdfast_store::runtime::{Real, Runtime, watch};
+use holdfast_store::runtime::{Runtime, SystemRuntime, watch};
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
@@ -21,7 +21,7 @@ use parking_lot::Mutex;
 use crate::fence::CheckPace;
 use crate::takeovers::TakeoverLog;
 use crate::tests::harness::{SHARDS, center};
-use crate::{Many, NodeIdentity, Ports, start_many};
+use crate::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
 
 /// An ownership log that applies proposals immediately, without Raft.
 pub struct LocalLog {
@@ -176,7 +176,7 @@ pub fn store() -> Arc<Embedded> {
 
 /// A running node and its takeover log.
 pub struct Node {
-    pub many: Many,
+    pub cluster_node: ClusterNode,
     pub takeover_log: Arc<TakeoverLog>,
     pub router: Arc<dyn StaffRouter>,
 }
@@ -202,7 +202,7 @@ async fn node_by(
     store: &Arc<Embedded>,
     peers: Arc<dyn Peers>,
 ) -> Node {
-    let runtime: Arc<dyn Runtime> = Real::start();
+    let runtime: Arc<dyn Runtime> = SystemRuntime::start();
     let takeover_log = TakeoverLog::new(runtime.clone());
     let ownership_log: Arc<dyn OwnershipLog> = ownership_log.clone();
     let ports = Ports {
@@ -221,10 +221,11 @@ async fn node_by(
         me,
         fence_checks: CheckPace::default(),
     };
-    let many = start_many((runtime, store.clone()), ports, member).await.expect("the node should start");
-    let router = many.router.clone();
+    let cluster_node =
+        start_cluster_node((runtime, store.clone()), ports, member).await.expect("the node should start");
+    let router = cluster_node.router.clone();
     if router.center().version == 0 {
         router.apply_center(0, center()).await.expect("the configuration should be valid");
     }
-    Node { many, takeover_log, router }
+    Node { cluster_node, takeover_log, router }
 }

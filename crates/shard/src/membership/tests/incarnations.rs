@@ -45,7 +45,7 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
 
 /// Polls the takeover log for a matching entry.
 async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
-    let runtime = holdfast_store::runtime::Real::start();
+    let runtime = holdfast_store::runtime::SystemRuntime::start();
     let polling = async {
         loop {
             if let Some(entry) = node.takeover_log.entries().into_iter().find(&is_so) {
@@ -119,7 +119,7 @@ fn a_drained_node_can_still_be_stopped() {
         let (one, _two) = two(&ownership_log).await;
         let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
-        one.many.stop(Duration::from_secs(10)).await;
+        one.cluster_node.stop(Duration::from_secs(10)).await;
         let ended =
             |ownership_log: &LocalLog| ownership_log.incarnation_of("one") == Some((drained, State::Gone));
         ownership_log.until("the incarnation is evicted and fenced", ended).await;
@@ -157,7 +157,7 @@ fn an_evicted_node_without_peers_is_isolated_immediately() {
         let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         (*ownership_log.closed.lock(), *ownership_log.alone.lock()) = (true, true);
         ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
-        let mut isolated = one.many.isolated.clone();
+        let mut isolated = one.cluster_node.isolated.clone();
         // Shorter than the grace period of a node that still reaches its peers.
         let soon = Duration::from_millis(limits::ADRIFT_AFTER * 3 / 4);
         let notified = tokio::time::timeout(soon, isolated.wait_for(|isolated| *isolated)).await;

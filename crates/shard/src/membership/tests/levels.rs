@@ -3,7 +3,7 @@
 
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
 use holdfast_shard_api::config::levels::{Levels, TooEarly};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 
 use super::fixtures::LocalLog;
 
@@ -16,7 +16,7 @@ fn join(node: &str, level: u32, nonce: u128) -> Command {
 #[tokio::test]
 async fn the_level_rises_when_the_last_older_node_is_upgraded() {
     let map = LocalLog::new();
-    let levels = Levels::of(Real::start(), map.clone());
+    let levels = Levels::of(SystemRuntime::start(), map.clone());
     map.apply_command(&join("old", 1, 1));
     map.apply_command(&join("new", 2, 2));
     assert_eq!(levels.raise(2).await, Err(TooEarly::Older(vec!["old".to_owned()])));
@@ -34,7 +34,7 @@ async fn the_level_rises_when_the_last_older_node_is_upgraded() {
 #[tokio::test]
 async fn a_level_waits_for_the_first_node() {
     let map = LocalLog::new();
-    let levels = Levels::of(Real::start(), map.clone());
+    let levels = Levels::of(SystemRuntime::start(), map.clone());
     let (raised, ()) = futures_util::future::join(levels.raise(2), async {
         tokio::task::yield_now().await;
         map.apply_command(&join("first", 2, 1));

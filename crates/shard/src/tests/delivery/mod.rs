@@ -1,4 +1,4 @@
-//! Deliveries through real workers, to a port that the test scripts. `many/takeovers/deliveries.rs` covers
+//! Deliveries through real workers, to a port that the test scripts. `cluster/takeovers/deliveries.rs` covers
 //! several nodes.
 #![expect(clippy::disallowed_methods, reason = "the test polls for conditions in real time")]
 

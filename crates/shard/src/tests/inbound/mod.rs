@@ -12,7 +12,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_conversation::session::{Phase, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, auditor, center, live};
@@ -159,7 +159,7 @@ impl Inbox {
 }
 
 async fn until(is_done: impl AsyncFn() -> bool) {
-    let runtime = Real::start();
+    let runtime = SystemRuntime::start();
     let deadline = runtime.now().plus(10_000);
     while !is_done().await {
         assert!(runtime.now() < deadline, "the condition did not become true");

@@ -13,7 +13,7 @@ use holdfast_conversation::session::RecordState;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Mailbox, RecordQuery};
 use holdfast_shard_api::history::records::month;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::changes::{self, Change, ChangeState, FeedScan, Subject};
 use holdfast_store::store::journal::{Epoch, keys, record};
 use holdfast_store::store::reading;
@@ -56,7 +56,7 @@ async fn advance_until(clock: &Clock, most: u64, mut holds: impl AsyncFnMut() ->
             return;
         }
         clock.advance(100);
-        Real::start().sleep(Duration::from_millis(1)).await;
+        SystemRuntime::start().sleep(Duration::from_millis(1)).await;
     }
     panic!("the condition does not hold after {most} ms");
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 use holdfast_base::types::JournalId;
 use holdfast_shard_api::api::RecordQuery;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
@@ -31,7 +31,9 @@ fn a_list_reads_several_heads_at_once() {
         let order = vec![(a.clone(), b.clone()), (b, a)];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let list = node.router.records(auditor(), RecordQuery { limit: 10, ..RecordQuery::default() });
-        let Either::Left((page, _)) = select(list, Real::start().sleep(Duration::from_secs(30))).await else {
+        let Either::Left((page, _)) =
+            select(list, SystemRuntime::start().sleep(Duration::from_secs(30))).await
+        else {
             panic!("the heads are read one at a time");
         };
         assert_eq!(page.unwrap().heads.len(), 2);

@@ -107,7 +107,7 @@ impl Worker {
     fn search_record(&mut self, mut amendment: Box<Amendment>) {
         let services = self.services.clone();
         let writes = self.writes.clone();
-        let stamp = self.stamps.draw();
+        let stamp = self.stamps.next_stamp();
         self.wait(async move {
             // An archiver stores part 0 again, and the embedded store would let that replace a newer one.
             writes.finished(&JournalId::Session(amendment.session.id())).await;
@@ -157,8 +157,8 @@ impl Worker {
     ) -> Result<(Writes, Receipt), RequestError> {
         let id = JournalId::Session(amendment.session.id());
         let before = amendment.session.head();
-        let first_part = amendment.head.rewrite(&id, self.stamps.draw());
-        let stamp = self.stamps.draw();
+        let first_part = amendment.head.rewrite(&id, self.stamps.next_stamp());
+        let stamp = self.stamps.next_stamp();
         let Revision { parts, state, receipt } = match finding {
             Finding::Duplicate(receipt) => {
                 Revision { parts: Vec::new(), state: ChangeState::Archived, receipt }

@@ -75,7 +75,7 @@ impl Worker {
         if !self.is_listed || !self.to_open.is_empty() || journals.get(&key).is_some() {
             return Err(BUSY);
         }
-        let stamp = self.stamps.draw();
+        let stamp = self.stamps.next_stamp();
         let listing = self.imported_listing(&request, stamp)?;
         journals.start_loading(&key);
         let rows = self.services.rows.clone();

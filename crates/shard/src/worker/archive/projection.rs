@@ -134,7 +134,7 @@ impl Worker {
     /// The same after an amendment of the record.
     pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
         let lists = self.list_names(&after);
-        let stamp = self.stamps.draw_high();
+        let stamp = self.stamps.next_high_stamp();
         let hints = Hint::writes((&Hint::of(before), true), &Hint::of(&after), self.wall_clock());
         [self.stamped_rows(after, &lists, stamp, &before.undelivered), hints].concat()
     }

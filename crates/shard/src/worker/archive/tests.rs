@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::journal::record::{RecordHead, delete_journal};
 use holdfast_store::store::journal::{Epoch, lists};
 use holdfast_store::store::rows::doubles::Faulty;
@@ -29,7 +29,7 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     let place = lists::ListPosition { epoch: Epoch::new(1, 1), k: 1 };
     let archiver = Archiver {
         rows: rows.clone(),
-        runtime: Real::start(),
+        runtime: SystemRuntime::start(),
         status: Default::default(),
         shard: 0,
         id: ID,

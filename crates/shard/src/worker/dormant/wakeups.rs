@@ -43,7 +43,7 @@ impl Worker {
         for (at, id) in due {
             if matches!(id, JournalId::Agent(..)) {
                 // A day is never dormant, so this is a postponed deletion (rule B7).
-                let delete = lists::woken(self.shard, at, &id, self.stamps.draw());
+                let delete = lists::woken(self.shard, at, &id, self.stamps.next_stamp());
                 self.write_best_effort(vec![delete]);
                 self.read_earlier_day(id, false);
                 continue;
@@ -67,9 +67,9 @@ impl Worker {
     /// fast clock cannot hide it.
     pub(crate) fn wake_rows(&mut self, id: &JournalId, wake: Option<Time>) -> Vec<Mutation> {
         let (Some(at), Some(mark)) = (wake, self.wake_mark) else { return Vec::new() };
-        let mut rows = vec![lists::wake_at(self.shard, at, id, self.stamps.draw())];
+        let mut rows = vec![lists::wake_at(self.shard, at, id, self.stamps.next_stamp())];
         if !self.wake_marked {
-            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.draw()));
+            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.next_stamp()));
         }
         rows
     }
@@ -79,7 +79,7 @@ impl Worker {
         let Some(times) = self.wakeups.remove(&Key::of(id)) else { return };
         let mut forget = Vec::new();
         for at in times.into_iter().filter(|at| Some(*at) != kept) {
-            forget.push(lists::woken(self.shard, at, id, self.stamps.draw()));
+            forget.push(lists::woken(self.shard, at, id, self.stamps.next_stamp()));
         }
         if forget.is_empty() {
             return;
@@ -102,7 +102,7 @@ impl Worker {
             return None;
         }
         self.wake_mark = Some(low);
-        Some(lists::mark_wakeups(self.shard, low, self.stamps.draw()))
+        Some(lists::mark_wakeups(self.shard, low, self.stamps.next_stamp()))
     }
 
     /// When to read the next page of wake-ups: never while journals of the last one wait to be loaded.
@@ -142,7 +142,7 @@ async fn read_marked(
 mod tests {
     use std::sync::Arc;
 
-    use holdfast_store::runtime::{Real, Runtime, mpsc};
+    use holdfast_store::runtime::{Runtime, SystemRuntime, mpsc};
     use holdfast_store::store::journal::Epoch;
     use holdfast_store::store::rows::FenceKey;
     use holdfast_store::store::rows::embedded::{Options, open};
@@ -157,7 +157,7 @@ mod tests {
     async fn a_wakeup_stored_during_a_read_of_wakeups_still_fires() {
         let folder = tempfile::tempdir().unwrap();
         let rows = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).unwrap();
-        let runtime: Arc<dyn Runtime> = Real::start();
+        let runtime: Arc<dyn Runtime> = SystemRuntime::start();
         let services = services(
             (runtime.clone(), rows.clone()),
             (1, [0; 32]),

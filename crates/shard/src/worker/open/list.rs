@@ -156,7 +156,10 @@ impl Worker {
 
     /// The deletes of a journal's rows.
     pub(crate) fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
-        places.into_iter().map(|place| lists::unlist(self.shard, id, place, self.stamps.draw())).collect()
+        places
+            .into_iter()
+            .map(|place| lists::unlist(self.shard, id, place, self.stamps.next_stamp()))
+            .collect()
     }
 
     /// If this owner has stored a row for an open journal, the next fence check lets it replace the earlier
@@ -210,7 +213,7 @@ impl Worker {
             self.relist(Relisting { rows, batch: Batch { mutations }, tries: 0 });
         }
         if let Some(mark) = self.listing.advance(self.stamps.next()) {
-            let timestamp = self.stamps.draw();
+            let timestamp = self.stamps.next_stamp();
             // A lost mark only makes the next read longer.
             self.write_best_effort(vec![lists::mark_active(self.shard, mark, timestamp)]);
         }

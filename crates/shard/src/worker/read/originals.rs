@@ -21,7 +21,7 @@ impl Originals {
         if self.0.len() >= limits::ORIGINALS {
             self.0.pop_front();
         }
-        let until = event.at.plus(limits::ORIGINAL_SHOWN);
+        let until = event.at.plus(limits::UNMASKED_VISIBLE_MS);
         self.0.push_back((event.clone(), Original { seq: event.seq, until, text: text.into() }));
     }
 

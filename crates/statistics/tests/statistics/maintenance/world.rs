@@ -141,7 +141,7 @@ struct TestLease {
 
 impl Lease for TestLease {
     fn stamp(&self) -> BoxFuture<i64> {
-        Box::pin(ready(self.stamps.lock().draw()))
+        Box::pin(ready(self.stamps.lock().next_stamp()))
     }
 
     fn confirm(&self) -> BoxFuture<()> {

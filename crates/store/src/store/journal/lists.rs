@@ -77,22 +77,22 @@ impl ListClock {
     }
 
     /// The next timestamp; grows with every insert or delete of this epoch.
-    pub fn draw(&mut self) -> i64 {
+    pub fn next_stamp(&mut self) -> i64 {
         self.k += 1;
         stamp(self.epoch, self.k)
     }
 
-    /// The timestamp for an amended record's head. Like [`Self::draw`], it grows with each call. It comes
-    /// from the upper half of the epoch's counter range, so it is higher than the timestamps of earlier
+    /// The timestamp for an amended record's head. Like [`Self::next_stamp`], it grows with each call. It
+    /// comes from the upper half of the epoch's counter range, so it is higher than the timestamps of earlier
     /// heads, which use a seq as their counter.
-    pub fn draw_high(&mut self) -> i64 {
+    pub fn next_high_stamp(&mut self) -> i64 {
         self.k += 2;
         stamp(self.epoch, K_MAX / 2 + self.k / 2)
     }
 
     /// Allocates the position and timestamp of a new active-list row.
     pub fn place(&mut self) -> (ListPosition, i64) {
-        let timestamp = self.draw();
+        let timestamp = self.next_stamp();
         (ListPosition { epoch: self.epoch, k: self.k }, timestamp)
     }
 

@@ -11,7 +11,7 @@ use holdfast_config::center::{self, Center, Grant, Origin, Source};
 use holdfast_outbound::decisions::{Backlog, Decision, LoggedTable, RowChange, last_served};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::config::versions;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::changes::{FeedScan, SETTLED_AFTER};
 use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::rows::Rows;
@@ -35,7 +35,7 @@ pub(super) async fn split(
     let status = StoreStatus::read(rows).await?;
     let earlier_run = status.lost.iter().find(|lost| lost.to > oldest).map(|lost| lost.from);
     let before = |backup: Time| Time(backup.0.saturating_sub(SETTLED_AFTER));
-    let until = earlier_run.or(backup_started.map(before)).unwrap_or_else(|| Real::start().now());
+    let until = earlier_run.or(backup_started.map(before)).unwrap_or_else(|| SystemRuntime::start().now());
     let mut last = last_use(rows, from, until).await?;
     if let Some(pause) = status.active_pause(last.unwrap_or(until)) {
         last = last_use(rows, from, until.min(before(pause.from))).await?;

@@ -7,7 +7,7 @@ use anyhow::{Context as _, ensure};
 use clap::Subcommand;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_core::shard::restore::{Reconciler, journal_of};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::status::DISTRIBUTION;
 use scylla::statement::{Consistency, Statement};
@@ -48,7 +48,7 @@ impl Backup {
         let status: Value = match self {
             Self::Begin { expires, node } => {
                 let status = Node::of(&node)?.post(&pause, &json!({"expires": expires})).await?;
-                Real::start().sleep(Duration::from_millis(DISTRIBUTION)).await;
+                SystemRuntime::start().sleep(Duration::from_millis(DISTRIBUTION)).await;
                 status
             }
             Self::End(node) => {

@@ -6,7 +6,7 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Swap;
 
 use super::{Local, with_store};
@@ -107,7 +107,7 @@ impl Action {
     async fn run(self, settings: &Settings, OpenStore { rows, keys }: OpenStore) -> anyhow::Result<()> {
         let unencrypted = "the store is empty or not encrypted; see docs/runbook/encryption.md";
         let Keys { data_key, used, mut row, stored } = keys.ok_or_else(|| Wrong(unencrypted.into()))?;
-        let log = AuditLog::start(rows.clone(), Real::start(), &settings.node.name);
+        let log = AuditLog::start(rows.clone(), SystemRuntime::start(), &settings.node.name);
         let event =
             |action| Event::new("system", action).detail(format!("with {used} on {}", owner(settings)));
         let is_removal = matches!(self, Self::Remove { .. });

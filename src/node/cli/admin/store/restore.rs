@@ -10,7 +10,7 @@ use holdfast_outbound::decisions::{Backlog, Location, StoreLog, forget_receipts}
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
 use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 
@@ -95,8 +95,11 @@ impl Restore {
             return Ok(pause);
         }
         if let Some(BackupPause { from: began, .. }) = pause {
-            backup::reconcile(settings, &Reconciler { rows, shards, began, now: Real::start().now() })
-                .await?;
+            backup::reconcile(
+                settings,
+                &Reconciler { rows, shards, began, now: SystemRuntime::start().now() },
+            )
+            .await?;
         } else if self.backup_started.is_none() && !status.is_held() {
             eprintln!(
                 "warning: the backup began without `holdfast store backup begin`; it is consistent only if \
@@ -136,7 +139,7 @@ impl Restore {
             );
         }
         if let Some(pause) = pause {
-            forget_receipts(log, rows, pause, Real::start().now()).await?;
+            forget_receipts(log, rows, pause, SystemRuntime::start().now()).await?;
         }
         let mut backlog = Backlog::read(log, rows, replay_from).await?;
         ensure!(
@@ -177,7 +180,7 @@ impl Restore {
             }
             None => Backlog::default(),
         };
-        let now = Real::start().now();
+        let now = SystemRuntime::start().now();
         let has_log = location.is_some();
         match drop_lost_articles(rows, now.0).await {
             Ok(0) => {}

@@ -16,7 +16,7 @@ use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::secrets::SecretDirectory;
 use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_shard_api::history::record_pages::RecordLists;
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::contacts::{ContactReader, Hasher};
 use holdfast_store::store::rows::Rows;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -62,7 +62,7 @@ impl UpgradeStore {
     }
 
     async fn migrate(&self, settings: &Settings, rows: Arc<dyn Rows>) -> anyhow::Result<()> {
-        let runtime: Arc<dyn Runtime> = Real::start();
+        let runtime: Arc<dyn Runtime> = SystemRuntime::start();
         let Some(mut upgrade) = Upgrade::find(&*rows).await? else {
             println!("The store needs no migration.");
             return Ok(());
@@ -104,7 +104,7 @@ impl UpgradeStore {
 
 /// Commits the migration, and waits for its entries in the decision log.
 pub(super) async fn commit(upgrade: Upgrade, settings: &Settings, rows: Arc<dyn Rows>) -> anyhow::Result<()> {
-    let runtime: Arc<dyn Runtime> = Real::start();
+    let runtime: Arc<dyn Runtime> = SystemRuntime::start();
     // As with a default log, only a node marks the store as one that cannot start without it.
     let log = DecisionLog::new(location(settings)?, true, rows, runtime.clone());
     if is_replicated(settings) {

@@ -56,12 +56,12 @@ impl Runtime for Counting {
         self.clock.sleep(wait)
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
-        self.clock.beside(work);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        self.clock.spawn_blocking(work);
     }
 
-    fn give_up(&self, why: &str) {
-        self.clock.give_up(why);
+    fn terminate(&self, why: &str) {
+        self.clock.terminate(why);
     }
 
     fn random(&self) -> u128 {

@@ -178,7 +178,7 @@ impl Versions<'_> {
     fn cache(self, key: CacheKey, snapshot: Arc<Snapshot>) {
         if let Some(displaced) = RouteState::of(self.state).console.cache(key, snapshot) {
             // Freeing a large version takes milliseconds.
-            self.state.runtime.beside(Box::new(move || drop(displaced)));
+            self.state.runtime.spawn_blocking(Box::new(move || drop(displaced)));
         }
     }
 

@@ -57,7 +57,7 @@ pub async fn publish(
         Err(problem) => return line.send(&Answer::default().rejected_in_chat(&problem)),
     };
     let operation = form.get("operation").unwrap_or_default().to_owned();
-    let key = Key(Some(state.draw_id().0));
+    let key = Key(Some(state.random_id().0));
     if operation == "requestChat" {
         return match begin(state, service, &form, address, key).await {
             Ok((chat, answer)) => {

@@ -378,14 +378,14 @@ impl Client {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::runtime::Real;
+    use holdfast_store::runtime::SystemRuntime;
 
     use super::*;
 
     #[tokio::test]
     async fn unacknowledged_messages_are_resent() {
         let clients = Clients::default();
-        let runtime = Real::start();
+        let runtime = SystemRuntime::start();
         let client = clients.begin(&*runtime, true, None).unwrap();
         client.say("one".into());
         let (messages, first) = client.take();

@@ -100,7 +100,7 @@ async fn end_busy(
 ) -> Result<Response, Problem> {
     caller.rights().require(Permission::ReportWork)?;
     let agent = find(&roster, &caller, &name)?;
-    ask(&roster, agent, state.draw_id(), AgentAct::EndBusy { work }).await?;
+    ask(&roster, agent, state.random_id(), AgentAct::EndBusy { work }).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 

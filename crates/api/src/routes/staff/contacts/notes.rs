@@ -94,7 +94,7 @@ async fn delete_contact_note(
             let detail = "Only the author or a supervisor of the note's unit can delete it.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
-        user.change(user.state.draw_id(), Change::DeleteNote { contact: target.id, note }).await.map(drop)
+        user.change(user.state.random_id(), Change::DeleteNote { contact: target.id, note }).await.map(drop)
     };
     user.audited("contact_note_delete", contact, outcome.await)?;
     Ok(StatusCode::NO_CONTENT)

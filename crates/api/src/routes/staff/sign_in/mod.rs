@@ -205,7 +205,7 @@ async fn sign_out(state: SharedState, roster: Roster, caller: Caller) -> Result<
     // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
     let revoked = revoke(&state, &roster, agent, Some((device, renewal.until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
-    match roster.ask_agent(agent.clone(), state.draw_id(), act).await {
+    match roster.ask_agent(agent.clone(), state.random_id(), act).await {
         // The agent's last device has gone offline, or this is a retry.
         Ok(_) | Err(RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::Ended)) => revoked?,
         Err(error) => return Err(error.into()),

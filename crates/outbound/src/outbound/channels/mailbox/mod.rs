@@ -161,7 +161,7 @@ impl Channels {
     /// Parses or decodes outside the async threads; `None` after a panic.
     async fn blocking<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
         let (done, result) = oneshot::channel();
-        self.runtime.beside(Box::new(move || drop(done.send(work()))));
+        self.runtime.spawn_blocking(Box::new(move || drop(done.send(work()))));
         result.await.ok()
     }
 }

@@ -32,9 +32,9 @@ impl Owner {
         }
         let mark = self.wake_mark.unwrap_or_default();
         let due = due.max(mark);
-        let mut rows = vec![lists::wake_at(self.shard, due, id, self.stamps.draw())];
+        let mut rows = vec![lists::wake_at(self.shard, due, id, self.stamps.next_stamp())];
         if !self.wake_marked {
-            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.draw()));
+            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.next_stamp()));
             self.wake_marked = true;
         }
         Ok((due, rows))
@@ -69,14 +69,14 @@ impl Owner {
     /// The delete of a wake-up. The journal's active-list row for this epoch must be stored and covered by a
     /// fence check.
     pub fn woken(&mut self, due: Time, id: &JournalId) -> Mutation {
-        lists::woken(self.shard, due, id, self.stamps.draw())
+        lists::woken(self.shard, due, id, self.stamps.next_stamp())
     }
 
     /// Advances the wake-up mark. All earlier wake-ups must have been handled.
     pub fn mark_wakeups(&mut self, from: Time) -> Mutation {
         self.wake_mark = Some(from);
         self.wake_marked = true;
-        lists::mark_wakeups(self.shard, from, self.stamps.draw())
+        lists::mark_wakeups(self.shard, from, self.stamps.next_stamp())
     }
 
     /// Adds the oldest journals to the end of the active list again, so that reads can start at a later
@@ -96,7 +96,7 @@ impl Owner {
     /// The write of a new active-list mark, if it would skip enough tombstones.
     pub fn mark_active(&mut self) -> Option<Mutation> {
         let mark = self.listing.advance(self.stamps.next())?;
-        Some(lists::mark_active(self.shard, mark, self.stamps.draw()))
+        Some(lists::mark_active(self.shard, mark, self.stamps.next_stamp()))
     }
 
     /// Deletes the old rows of relisted journals, once the new ones are stored and covered by a fence check.
@@ -174,6 +174,9 @@ impl Owner {
     }
 
     fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
-        places.into_iter().map(|place| lists::unlist(self.shard, id, place, self.stamps.draw())).collect()
+        places
+            .into_iter()
+            .map(|place| lists::unlist(self.shard, id, place, self.stamps.next_stamp()))
+            .collect()
     }
 }

@@ -38,7 +38,7 @@ impl Owner {
 
     fn end(&mut self, id: &JournalId) {
         for _ in self.listing.remove_all(id) {
-            self.stamps.draw();
+            self.stamps.next_stamp();
         }
     }
 
@@ -48,7 +48,7 @@ impl Owner {
         for id in &relisted {
             let place = self.list(id);
             for _ in self.listing.replaced_rows(id, place) {
-                self.stamps.draw();
+                self.stamps.next_stamp();
             }
         }
         relisted.len()

@@ -19,7 +19,7 @@ use holdfast_encryption::rows::RowCipher;
 use holdfast_outbound::decisions::is_log_row;
 use holdfast_outbound::files::transfer::Contents;
 use holdfast_outbound::files::{FileCopy, is_file_row};
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::codec::cluster::{Cluster, KEY};
 use holdfast_store::store::rows::embedded::ScannedRow;
 use holdfast_store::store::rows::{Batch, Mutation, Rows, Swap, Table, WriteRejection};
@@ -135,7 +135,7 @@ impl CopyStore {
 /// Returns the target's cluster row. Its generation is incomplete, so that new nodes bootstrap the next one.
 async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow::Result<Cluster> {
     let cluster = generation::stored(rows).await?.context("the source is empty; check --from")?;
-    if let Some(found) = unprepared::check(from, &*Real::start(), rows).await? {
+    if let Some(found) = unprepared::check(from, &*SystemRuntime::start(), rows).await? {
         bail!("the source cannot be copied: {found}");
     }
     let is_held = StoreStatus::read(rows).await?.is_held();
@@ -187,7 +187,7 @@ async fn swap_cluster_row(rows: &dyn Rows, old: Option<Bytes>, new: Bytes) -> an
 }
 
 fn contents(settings: &Settings, store: &OpenStore) -> anyhow::Result<Option<Contents>> {
-    let backend = files::backend(settings, &Real::start(), store.rows.clone())?;
+    let backend = files::backend(settings, &SystemRuntime::start(), store.rows.clone())?;
     Ok(backend.map(|backend| Contents::new(backend, store.keys.as_ref().map(|keys| &keys.data_key))))
 }
 
@@ -238,7 +238,7 @@ impl Side<'_> {
             }
             anyhow::Ok((!mutations.is_empty()).then_some((Batch { mutations }, rows)))
         });
-        let runtime = &Real::start();
+        let runtime = &SystemRuntime::start();
         let write = |batch: Batch| async move {
             ensure!(target.admits() != Some(WriteRejection::Full), "the target's disk is full");
             let mut attempts = 1..ATTEMPTS;
@@ -255,7 +255,7 @@ impl Side<'_> {
 
 async fn copy_files(from: &Contents, to: &Contents, listed: &[(FileCopy, u64)]) -> anyhow::Result<()> {
     let bar = &stage("Copying files", Some(listed.len() as u64))?;
-    let runtime = &Real::start();
+    let runtime = &SystemRuntime::start();
     let copy = |(copy, size): (FileCopy, u64)| async move {
         let failed = || format!("cannot copy the file {}/{:032x}", copy.session, copy.key);
         tokio::select! {

@@ -6,7 +6,7 @@ use anyhow::{Context as _, ensure};
 use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use holdfast_encryption::rows::RowCipher;
-use holdfast_store::runtime::Real;
+use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::embedded::{self, Options, ScannedRow, Untouched};
 use holdfast_store::store::rows::{Rows, Table};
 use scylla::client::session::Session;
@@ -47,7 +47,7 @@ impl Scanner {
         let (session, keyspace) = (connect::upkeep(&options).await?, options.keyspace.clone());
         let schema = schema::status(&session, &keyspace).await?;
         ensure!(schema.is_usable(), "keyspace {keyspace}: {schema}");
-        let rows = Cassandra::open(Real::start(), options, unchecked());
+        let rows = Cassandra::open(SystemRuntime::start(), options, unchecked());
         rows.reachable().await;
         Ok((Self::Cassandra(Box::new(session), keyspace), rows))
     }

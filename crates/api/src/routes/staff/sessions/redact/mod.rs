@@ -110,7 +110,7 @@ pub async fn repeat_redaction(
     }
     let selection = Selection { event, fields, ranges: logged.ranges.clone() };
     permit.keep_out(&selection.quotable()).await?;
-    Redactor { state, permit: &permit }.apply(&selection, &state.draw_id()).await.map(drop)
+    Redactor { state, permit: &permit }.apply(&selection, &state.random_id()).await.map(drop)
 }
 
 /// An event that the caller may read.
@@ -265,7 +265,7 @@ impl Redactor<'_> {
         let last = steps.pop().ok_or(Code::Internal)?;
         let mut is_complete = !has_too_many_copies;
         for step in steps {
-            match self.submit(step, self.state.draw_id()).await {
+            match self.submit(step, self.state.random_id()).await {
                 Err(problem) if problem.code == Code::TooLarge => is_complete = false,
                 Err(problem) => return Err(problem),
                 Ok(_) => {}

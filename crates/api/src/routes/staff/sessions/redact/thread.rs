@@ -75,7 +75,7 @@ impl Redactor<'_> {
         let mut overflow = None;
         while let Some((other, matches)) = found.pop() {
             for one in &matches {
-                match other.run(&other.select(one).await?, &self.state.draw_id()).await {
+                match other.run(&other.select(one).await?, &self.state.random_id()).await {
                     Err(problem) if problem.code == Code::TooLarge => overflow = Some(problem),
                     Err(problem) => return Err(problem),
                     Ok(_) => {}
@@ -113,7 +113,7 @@ impl Redactor<'_> {
         });
         visits.await.map_err(unavailable)?;
         for one in &matches {
-            let plan = self.plan(&self.select(one).await?, &self.state.draw_id()).await?;
+            let plan = self.plan(&self.select(one).await?, &self.state.random_id()).await?;
             values.entry(self.permit.session()).or_default().extend(plan.inheritable);
         }
         Ok(matches)

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
-use holdfast_store::runtime::{Real, watch};
+use holdfast_store::runtime::{SystemRuntime, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
@@ -184,7 +184,7 @@ impl Rows for StoreLink {
         let answer = self.once_open(self.store.read(slice));
         let latency_ms = self.latency_ms.load(SeqCst);
         let Some(journal) = opens.filter(|_| latency_ms > 0 || *self.holding.borrow()) else { return answer };
-        let delay = Real::start().sleep(Duration::from_millis(latency_ms));
+        let delay = SystemRuntime::start().sleep(Duration::from_millis(latency_ms));
         let held = self.held.clone();
         let capacity = self.capacity.clone();
         let mut holding = self.holding.subscribe();

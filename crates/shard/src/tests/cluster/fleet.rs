@@ -21,7 +21,7 @@ use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_shard_api::api::{BoxFuture, SessionRouter, StaffRouter};
-use holdfast_store::runtime::{Real, Runtime, mpsc, watch};
+use holdfast_store::runtime::{Runtime, SystemRuntime, mpsc, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use parking_lot::Mutex;
 use tokio::task::AbortHandle;
@@ -32,7 +32,7 @@ use crate::generation;
 use crate::membership::Isolated;
 use crate::router::PeerServer;
 use crate::router::edge::{EdgeFeed, EdgeView};
-use crate::start::cluster::{Many, NodeIdentity, Ports, start_many};
+use crate::start::cluster::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
 use crate::start::edge::start_edge;
 use crate::takeovers::TakeoverLog;
 
@@ -54,7 +54,7 @@ impl Killable {
         let spawned = AtomicUsize::new(0);
         let dead = AtomicBool::new(false);
         let gave_up = AtomicBool::new(false);
-        Arc::new(Self { real: Real::start(), tasks, spawned, dead, gave_up })
+        Arc::new(Self { real: SystemRuntime::start(), tasks, spawned, dead, gave_up })
     }
 
     fn kill(&self) {
@@ -87,11 +87,11 @@ impl Runtime for Killable {
         self.real.sleep(wait)
     }
 
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
-        self.real.beside(work);
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        self.real.spawn_blocking(work);
     }
 
-    fn give_up(&self, _why: &str) {
+    fn terminate(&self, _why: &str) {
         self.gave_up.store(true, SeqCst);
     }
 
@@ -271,7 +271,7 @@ impl Peers for Network {
 pub struct Member {
     pub name: String,
     pub router: Arc<dyn StaffRouter>,
-    many: Option<Many>,
+    cluster_node: Option<ClusterNode>,
     runtime: Arc<Killable>,
     cut: Arc<watch::Sender<bool>>,
     held: Arc<watch::Sender<bool>>,
@@ -347,19 +347,20 @@ impl Fleet {
         let local = crate::LocalSettings { secret_directory, public_url: None };
         let ports = Ports { ownership_log: map_view, peers, takeover_log, outside, local };
         let store_link = StoreLink::new(self.store.clone());
-        let many = start_many((runtime.clone(), store_link.clone()), ports, identity).await;
-        let many = many.expect("the node must start");
+        let cluster_node = start_cluster_node((runtime.clone(), store_link.clone()), ports, identity).await;
+        let cluster_node = cluster_node.expect("the node must start");
         let endpoint = Endpoint {
             runtime: runtime.clone(),
-            serve: many.serve.clone(),
-            for_edges: many.serve.for_edges(),
-            edge_feed: many.edge_feed.clone().with_vapid_key(|_| Some("public".into())),
+            serve: cluster_node.serve.clone(),
+            for_edges: cluster_node.serve.for_edges(),
+            edge_feed: cluster_node.edge_feed.clone().with_vapid_key(|_| Some("public".into())),
             cut: cut.clone(),
             held: held.clone(),
         };
         self.nodes.lock().insert(name.to_owned(), endpoint);
-        let (name, router, isolated) = (name.to_owned(), many.router.clone(), many.isolated.clone());
-        Member { name, router, many: Some(many), runtime, cut, held, store_link, isolated }
+        let (name, router, isolated) =
+            (name.to_owned(), cluster_node.router.clone(), cluster_node.isolated.clone());
+        Member { name, router, cluster_node: Some(cluster_node), runtime, cut, held, store_link, isolated }
     }
 
     /// Starts an edge that follows all current nodes, and waits until the edge is ready.
@@ -494,8 +495,8 @@ impl Member {
 
     /// Hands over all shards, and then stops the node.
     pub async fn drain(&mut self) {
-        if let Some(many) = self.many.take() {
-            many.stop(Duration::from_secs(30)).await;
+        if let Some(cluster_node) = self.cluster_node.take() {
+            cluster_node.stop(Duration::from_secs(30)).await;
         }
     }
 

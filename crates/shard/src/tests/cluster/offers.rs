@@ -30,7 +30,7 @@ fn apart<'s>(fleet: &Fleet, members: &'s [Member]) -> (&'s Member, &'s Member, S
 }
 
 /// Returns the first session that the given node owns. The search starts at the session number `from`.
-fn beside(fleet: &Fleet, matchmaker: &Member, from: u64) -> SessionId {
+fn session_owned_by(fleet: &Fleet, matchmaker: &Member, from: u64) -> SessionId {
     (from..).map(session).find(|id| fleet.has(&matchmaker.name, *id)).expect("the node must own a session")
 }
 
@@ -75,7 +75,7 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
         // the attempt, which fails because the matchmaker is cut off.
         node(other, &store).agent(&agent).await;
         matchmaker.cut(false);
-        let id = beside(&fleet, matchmaker, 0);
+        let id = session_owned_by(&fleet, matchmaker, 0);
         accepted(&node(matchmaker, &store).create(id).await);
         is_offered(&node(other, &store), &agent, id, 3 * limits::ANNOUNCE_AFTER).await;
     });
@@ -90,11 +90,11 @@ fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
         let (matchmaker, other, agent) = apart(&fleet, &members);
         let here = node(matchmaker, &store);
         ready(&here, &agent).await;
-        let first = beside(&fleet, matchmaker, 0);
+        let first = session_owned_by(&fleet, matchmaker, 0);
         accepted(&here.create(first).await);
         is_offered(&here, &agent, first, limits::PROPOSAL_MAX).await;
         other.freeze();
-        let second = beside(&fleet, matchmaker, 1_000);
+        let second = session_owned_by(&fleet, matchmaker, 1_000);
         accepted(&here.create(second).await);
         // Give the matchmaker time to send its proposal to the frozen node.
         matchmaker.pass(200).await;
@@ -111,7 +111,7 @@ fn a_chat_that_is_declined_after_a_takeover_is_rerouted_immediately() {
         let (matchmaker, other, first) = apart(&fleet, &members);
         let here = node(matchmaker, &store);
         let next = "the-next";
-        let id = beside(&fleet, other, 0);
+        let id = session_owned_by(&fleet, other, 0);
         accepted(&here.create(id).await);
         // The offer is stored, but the session's owner dies before withdrawing the routing request from the
         // matchmaker.
