@@ -13,11 +13,11 @@
 
 mod servers;
 
-mod corner;
 mod faults;
 mod keyspace;
 mod proxy;
 mod rows;
+mod salted_rows;
 mod secured;
 mod suites;
 mod traces;

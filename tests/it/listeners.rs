@@ -3,7 +3,7 @@
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 use super::support::Node;
-use super::support::http::ask;
+use super::support::http::http_request;
 use super::support::node::KEY;
 
 /// Routes that exist on the public listener.
@@ -29,7 +29,7 @@ const OPS: [(&str, &str); 8] = [
 async fn served_routes(base: &str, routes: &[(&str, &str)]) -> Vec<String> {
     let mut found = Vec::new();
     for (method, path) in routes {
-        let response = ask(method, &format!("{base}{path}")).bearer(KEY).send().await;
+        let response = http_request(method, &format!("{base}{path}")).bearer(KEY).send().await;
         // Some paths exist on two listeners with different methods, so 405 also means that the route is
         // absent.
         let problem = response.kind.starts_with("application/problem+json");

@@ -3,7 +3,7 @@
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
-use super::support::http::ask;
+use super::support::http::http_request;
 use super::support::node::{Plan, center};
 use super::support::wait::{until, until_within};
 use super::support::{Agent, Customer, Node};
@@ -23,7 +23,7 @@ async fn documented_metrics_are_exported_and_updated() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "xyzzy-secret-text").await.good();
-    let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
 
     for metric in holdfast::metrics::table::ALL.iter().filter(|metric| metric.labels.is_empty()) {
         assert!(text.contains(&format!("# HELP {} ", metric.name)), "{} is missing", metric.name);
@@ -49,7 +49,7 @@ async fn metrics_count_messages_queue_waits_and_offers() {
     let customer = Customer::create(&node, "support").await;
     ann.accept(&mut desk, &customer.session).await;
     let mut page = customer.socket(0).await.expect("a socket");
-    let scrape = async || ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let scrape = async || http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let before = value(&scrape().await, "holdfast_send_seconds_count{outcome=\"ok\"}");
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "Hello?"})).await);
     page.ack("m1").await;
@@ -57,7 +57,7 @@ async fn metrics_count_messages_queue_waits_and_offers() {
     assert!(page.send(&json!({"op": "send", "id": "c1.holdfast-canary", "text": "A drill"})).await);
     page.ack("c1.holdfast-canary").await;
     let other = Customer::create(&node, "support").await;
-    other.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+    other.request("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
 
     let text = scrape().await;
     let after = value(&text, "holdfast_send_seconds_count{outcome=\"ok\"}");
@@ -79,11 +79,11 @@ async fn the_service_level_uses_the_waits_and_target_of_each_queue() {
     let queue = "[queue.gold]\ntitle = 'Gold'\nunit = 'demo'\nservice_level_target = 95\n\
                  short_abandon = '0s'\n[service.gold]\nunit = 'demo'\nqueue = 'gold'\n";
     let node = Plan::new().center(&(center() + queue)).start().await;
-    let scrape = async || ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let scrape = async || http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let impatient = Customer::create(&node, "gold").await;
     let is_waiting = async || value(&scrape().await, "holdfast_queue_waiting{queue=\"gold\"}") > 0.0;
     until("a waiting customer", || async { is_waiting().await.then_some(()) }).await;
-    impatient.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+    impatient.request("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
     ann.accept(&mut desk, &Customer::create(&node, "support").await.session).await;
@@ -108,7 +108,7 @@ async fn the_service_level_uses_the_waits_and_target_of_each_queue() {
 async fn expect_support(node: &Node, lines: &[&str]) {
     let expand = |line: &str| format!("holdfast_{}\n", line.replace('Q', "queue=\"support\""));
     until(&lines.join(", "), || async {
-        let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
         lines.iter().all(|line| text.contains(&expand(line))).then_some(())
     })
     .await;
@@ -132,12 +132,12 @@ async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
     ann.accept(&mut desk, &night.session).await;
     expect_support(&node, &["queue_waiting{Q} 0", "queue_messages{Q} 0"]).await;
 
-    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
     let slow = Customer::create_with(&node, &json!({"service": "day", "text": "Where is my refund?"})).await;
     let deferred = "queue_wait_seconds_count{outcome=\"deferred\",Q} 1";
     expect_support(&node, &[deferred, "queue_waiting{Q} 1", "queue_messages{Q} 0"]).await;
 
-    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "ready"})).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "ready"})).send().await.good();
     ann.accept(&mut desk, &slow.session).await;
     let totals = [
         deferred,
@@ -196,7 +196,7 @@ async fn a_request_is_found_by_its_id_in_logs_and_traces() {
     let mut node = plan.set("HOLDFAST_LOG__LEVEL", "debug").start().await;
     let request = async {
         let url = format!("{}/v1/records", node.staff());
-        let answer = ask("GET", &url).header("x-request-id", "find-me.1").send().await;
+        let answer = http_request("GET", &url).header("x-request-id", "find-me.1").send().await;
         assert_eq!((answer.status, answer.id.as_str()), (401, "find-me.1"));
         assert!(node.stop().await.success());
         node.log()

@@ -7,7 +7,7 @@ use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Node, Socket};
@@ -63,7 +63,7 @@ async fn nginx(node: &Node) -> Option<Nginx> {
     let process = command.spawn().expect("nginx must start");
     let nginx = Nginx { process, public: format!("http://{public}"), staff: format!("http://{staff}") };
     until("nginx to respond", || async {
-        ask("GET", &nginx.public).maybe().await.filter(|response| response.status == 200).map(drop)
+        http_request("GET", &nginx.public).maybe().await.filter(|response| response.status == 200).map(drop)
     })
     .await;
     Some(nginx)
@@ -76,22 +76,23 @@ struct Client {
 }
 
 impl Client {
-    fn ask(&self, method: &str, path: &str) -> Ask {
-        ask(method, &format!("{}{path}", self.base)).bearer(&self.token)
+    fn request(&self, method: &str, path: &str) -> HttpRequest {
+        http_request(method, &format!("{}{path}", self.base)).bearer(&self.token)
     }
 }
 
 /// Creates a session through the proxy.
 async fn customer(nginx: &Nginx) -> (Client, String) {
     let url = format!("{}/v1/sessions", nginx.public);
-    let created = ask("POST", &url).json(&json!({"service": "support", "nick": "Cora"})).send().await.good();
+    let created =
+        http_request("POST", &url).json(&json!({"service": "support", "nick": "Cora"})).send().await.good();
     let token = created["token"].as_str().expect("a token").to_owned();
     (Client { base: nginx.public.clone(), token }, created["session"].as_str().expect("a session").to_owned())
 }
 
 /// Polls an idle conversation with the maximum wait time.
 async fn long_poll(client: &Client, path: &str) {
-    assert!(client.ask("GET", path).send().await.good().is_object());
+    assert!(client.request("GET", path).send().await.good().is_object());
 }
 
 /// Sends messages over WebSocket and HTTP. Then reads the messages from a WebSocket, an SSE stream and the
@@ -104,7 +105,7 @@ async fn talk(nginx: &Nginx, ann: &Client) {
     let mut page = page.expect("a socket");
     let mut desk = desk.expect("a socket");
     let events = format!("{own}/events?from=0");
-    let mut stream = cora.ask("GET", &events).header("accept", "text/event-stream").open().await;
+    let mut stream = cora.request("GET", &events).header("accept", "text/event-stream").open().await;
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
     let offered = |frame: &Value| {
         (frame["offer"]["session"] == session.as_str()).then(|| frame["offer"]["reservation"].clone())
@@ -118,13 +119,13 @@ async fn talk(nginx: &Nginx, ann: &Client) {
         page.ack(&id).await;
         desk.message(&text).await;
         let large = json!({"id": format!("h{n}"), "text": "x".repeat(32_000)});
-        cora.ask("POST", &format!("{own}/messages")).json(&large).send().await.good();
+        cora.request("POST", &format!("{own}/messages")).json(&large).send().await.good();
     }
     let mut read = String::new();
     while !read.contains("word 19") {
         read.push_str(&String::from_utf8_lossy(&stream.part().await));
     }
-    let transcript = cora.ask("GET", &format!("{own}/transcript")).send().await.good();
+    let transcript = cora.request("GET", &format!("{own}/transcript")).send().await.good();
     assert!(transcript["events"].as_array().is_some_and(|events| events.len() >= 40));
 }
 
@@ -138,10 +139,10 @@ async fn a_9_mb_file_passes_through_nginx_on_both_listeners() {
     photo.extend((0..9_000_000_u32).map(|at| (at % 251) as u8));
     for client in [cora, integration] {
         let files = format!("/v1/sessions/{session}/files");
-        let upload = client.ask("POST", &format!("{files}?name=photo.jpg")).text_body(photo.clone());
+        let upload = client.request("POST", &format!("{files}?name=photo.jpg")).text_body(photo.clone());
         let seq = upload.send().await.good()["seq"].clone();
-        let link = client.ask("GET", &format!("{files}/{seq}")).send().await.good();
-        let (status, _, bytes) = client.ask("GET", link["url"].as_str().expect("a path")).raw().await;
+        let link = client.request("GET", &format!("{files}/{seq}")).send().await.good();
+        let (status, _, bytes) = client.request("GET", link["url"].as_str().expect("a path")).raw().await;
         assert!(status == 200 && bytes == photo, "{status}, {} bytes", bytes.len());
     }
 }
@@ -151,10 +152,10 @@ async fn clients_work_behind_nginx() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
     let Some(nginx) = nginx(&node).await else { return };
     let body = json!({"agent": "ann", "password": PASSWORD, "device": "desk"});
-    let signed = ask("POST", &format!("{}/v1/sign-in", nginx.staff)).json(&body).send().await.good();
+    let signed = http_request("POST", &format!("{}/v1/sign-in", nginx.staff)).json(&body).send().await.good();
     let ann = Client { base: nginx.staff.clone(), token: signed["token"].as_str().expect("a token").into() };
     let (sam, silent) = customer(&nginx).await;
-    let seq = sam.ask("GET", &format!("/v1/sessions/{silent}")).send().await.good()["seq"].clone();
+    let seq = sam.request("GET", &format!("/v1/sessions/{silent}")).send().await.good()["seq"].clone();
     let poll = format!("/v1/sessions/{silent}/events?from={seq}&wait=60");
     tokio::join!(long_poll(&sam, &poll), talk(&nginx, &ann));
 }

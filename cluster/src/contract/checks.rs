@@ -8,7 +8,7 @@ use futures_util::future::{join, join_all};
 use tokio::time::Instant;
 
 use super::history::{History, SHARDS};
-use super::{Ground, WAIT, a_moment, held, insist, join_of, led, settled};
+use super::{Fixture, WAIT, a_moment, held, insist, join_of, led, settled};
 use crate::View;
 use crate::ownership::{Answer, Command, Incarnation, Reason, Shard};
 
@@ -16,20 +16,20 @@ use crate::ownership::{Answer, Command, Incarnation, Reason, Shard};
 const LANES: usize = 4;
 
 /// Joins every member to the map, and checks that all shards have an owner.
-pub async fn bootstrapped(ground: &dyn Ground) {
-    for at in 0..ground.size() {
-        let answer = insist(ground, at, &join_of(at, at as u128)).await;
+pub async fn bootstrapped(fixture: &dyn Fixture) {
+    for at in 0..fixture.size() {
+        let answer = insist(fixture, at, &join_of(at, at as u128)).await;
         assert!(matches!(answer, Answer::Joined(_)), "{answer:?}");
     }
-    let view = settled(ground).await;
+    let view = settled(fixture).await;
     assert!(view.map.shards().all(|(_, holding)| holding.owner.is_some()), "{view:?}");
 }
 
 /// Proposes at all members before, during and after `scenario`, and checks that the results are linearizable.
-async fn under_load(ground: &dyn Ground, scenario: impl Future<Output = ()>) -> (History, Arc<View>) {
+async fn under_load(fixture: &dyn Fixture, scenario: impl Future<Output = ()>) -> (History, Arc<View>) {
     let history = History::default();
-    let lanes = (0..ground.size()).flat_map(|at| (0..LANES).map(move |lane| (at, lane)));
-    let proposals = join_all(lanes.map(|(at, lane)| history.run(ground, at, lane)));
+    let lanes = (0..fixture.size()).flat_map(|at| (0..LANES).map(move |lane| (at, lane)));
+    let proposals = join_all(lanes.map(|(at, lane)| history.run(fixture, at, lane)));
     let script = async {
         wait_for_progress(&history).await;
         scenario.await;
@@ -37,7 +37,7 @@ async fn under_load(ground: &dyn Ground, scenario: impl Future<Output = ()>) -> 
         history.end();
     };
     join(proposals, script).await;
-    let end = settled(ground).await;
+    let end = settled(fixture).await;
     history.check(&end);
     (history, end)
 }
@@ -53,44 +53,44 @@ async fn wait_for_progress(history: &History) {
 
 /// Without faults, concurrent proposals are linearizable and every change is reported to exactly one
 /// proposer.
-pub async fn calm(ground: &dyn Ground) {
-    let before = settled(ground).await;
-    let (history, end) = under_load(ground, async {}).await;
+pub async fn calm(fixture: &dyn Fixture) {
+    let before = settled(fixture).await;
+    let (history, end) = under_load(fixture, async {}).await;
     let counter = |view: &View| (0..SHARDS).map(|shard| held(view, Shard(shard)).1.counter()).sum::<u32>();
     let changes = (counter(&end) - counter(&before)) as usize;
     assert_eq!((history.answered(), history.unknown()), (changes, 0));
 }
 
 /// A join that all members propose concurrently and repeatedly starts only one incarnation.
-pub async fn idempotent(ground: &dyn Ground) {
-    let before = settled(ground).await.map.incarnations().len();
+pub async fn idempotent(fixture: &dyn Fixture) {
+    let before = settled(fixture).await.map.incarnations().len();
     let command = join_of(0, 0xb0a7);
-    let twice = (0..ground.size()).chain(0..ground.size());
-    let answers = join_all(twice.map(|at| insist(ground, at, &command))).await;
+    let twice = (0..fixture.size()).chain(0..fixture.size());
+    let answers = join_all(twice.map(|at| insist(fixture, at, &command))).await;
     assert!(answers.iter().all(|answer| *answer == answers[0]), "{answers:?}");
-    let after = settled(ground).await;
+    let after = settled(fixture).await;
     assert_eq!(after.map.incarnations().len(), before + 1, "{:?}", after.map.incarnations());
-    fence_evicted(ground, &after).await;
+    fence_evicted(fixture, &after).await;
 }
 
 /// Reports all evicted incarnations as fenced, so that they do not accumulate across checks.
-async fn fence_evicted(ground: &dyn Ground, view: &View) {
+async fn fence_evicted(fixture: &dyn Fixture, view: &View) {
     let unfenced: Vec<Incarnation> = view.map.unfenced().collect();
     for incarnation in unfenced {
-        insist(ground, 0, &Command::Fenced { incarnation }).await;
+        insist(fixture, 0, &Command::Fenced { incarnation }).await;
     }
 }
 
 /// Killing the leader under load loses no acknowledged proposal. Returns the failover time.
-pub async fn leader_killed(ground: &dyn Ground) -> Duration {
-    let leader = led(ground).await;
+pub async fn leader_killed(fixture: &dyn Fixture) -> Duration {
+    let leader = led(fixture).await;
     let mut gap = Duration::ZERO;
-    under_load(ground, async {
+    under_load(fixture, async {
         let began = Instant::now();
-        ground.kill(leader).await;
-        wait_for_failover(ground, leader).await;
+        fixture.kill(leader).await;
+        wait_for_failover(fixture, leader).await;
         gap = began.elapsed();
-        ground.start(leader).await;
+        fixture.start(leader).await;
     })
     .await;
     gap
@@ -98,19 +98,19 @@ pub async fn leader_killed(ground: &dyn Ground) -> Duration {
 
 /// Isolating the leader under load loses no acknowledged proposal. Returns the failover time, or `None` if
 /// the fixture cannot partition its network.
-pub async fn cut_off(ground: &dyn Ground) -> Option<Duration> {
-    if !ground.can_cut() {
+pub async fn cut_off(fixture: &dyn Fixture) -> Option<Duration> {
+    if !fixture.can_cut() {
         return None;
     }
-    let leader = led(ground).await;
+    let leader = led(fixture).await;
     let mut gap = Duration::ZERO;
-    under_load(ground, async {
+    under_load(fixture, async {
         let began = Instant::now();
-        ground.cut_off(leader);
-        wait_for_failover(ground, leader).await;
+        fixture.cut_off(leader);
+        wait_for_failover(fixture, leader).await;
         gap = began.elapsed();
         // An isolated leader must acknowledge nothing, even if it still considers itself the leader.
-        let alone = ground.member(leader).expect("the isolated leader should be running");
+        let alone = fixture.member(leader).expect("the isolated leader should be running");
         let (owner, _) = held(&alone.map(), Shard(0));
         let depose = Command::Depose {
             incarnation: owner.expect("shard 0 should have an owner"),
@@ -118,64 +118,65 @@ pub async fn cut_off(ground: &dyn Ground) -> Option<Duration> {
         };
         let answer = alone.propose(depose, Duration::from_millis(300)).await;
         assert!(answer.is_err(), "a proposal succeeded at an isolated member: {answer:?}");
-        ground.heal();
+        fixture.heal();
     })
     .await;
     // The eviction that the isolated leader proposed may have been committed after the partition healed.
-    rejoin(ground).await;
+    rejoin(fixture).await;
     Some(gap)
 }
 
 /// Rejoins the members that a check has evicted.
-async fn rejoin(ground: &dyn Ground) {
-    let view = settled(ground).await;
-    for at in 0..ground.size() {
+async fn rejoin(fixture: &dyn Fixture) {
+    let view = settled(fixture).await;
+    for at in 0..fixture.size() {
         let node = view.map.nodes().get(&super::name_of(at)).expect("the node should have joined");
         if !view.map.state(node.incarnation).is_some_and(crate::ownership::State::owns) {
-            insist(ground, at, &join_of(at, u128::from(node.incarnation.0) << 32)).await;
+            insist(fixture, at, &join_of(at, u128::from(node.incarnation.0) << 32)).await;
         }
     }
-    let view = settled(ground).await;
-    fence_evicted(ground, &view).await;
+    let view = settled(fixture).await;
+    fence_evicted(fixture, &view).await;
 }
 
 /// Waits until a proposal succeeds at a member other than `excluded`.
-async fn wait_for_failover(ground: &dyn Ground, excluded: usize) {
-    let other = (0..ground.size()).find(|at| *at != excluded).expect("the group should have a second member");
+async fn wait_for_failover(fixture: &dyn Fixture, excluded: usize) {
+    let other =
+        (0..fixture.size()).find(|at| *at != excluded).expect("the group should have a second member");
     // This command changes nothing; only its response matters.
-    let answer = insist(ground, other, &Command::SetLevel { level: 0 }).await;
+    let answer = insist(fixture, other, &Command::SetLevel { level: 0 }).await;
     assert_eq!(answer, Answer::Unchanged);
 }
 
 /// The map survives killing and restarting all members.
-pub async fn restarted(ground: &dyn Ground) {
-    let before = settled(ground).await;
-    for at in 0..ground.size() {
-        ground.kill(at).await;
+pub async fn restarted(fixture: &dyn Fixture) {
+    let before = settled(fixture).await;
+    for at in 0..fixture.size() {
+        fixture.kill(at).await;
     }
-    for at in 0..ground.size() {
-        ground.start(at).await;
+    for at in 0..fixture.size() {
+        fixture.start(at).await;
     }
-    led(ground).await;
-    let after = settled(ground).await;
+    led(fixture).await;
+    let after = settled(fixture).await;
     assert_eq!(before.map, after.map);
-    under_load(ground, async {}).await;
+    under_load(fixture, async {}).await;
 }
 
 /// Kills, isolates and restores members under load, in an order determined by `seed`. A majority always stays
 /// available.
-pub async fn storm(ground: &dyn Ground, seed: u64, steps: usize) {
-    println!("storm of {} members, seed {seed}", ground.size());
+pub async fn storm(fixture: &dyn Fixture, seed: u64, steps: usize) {
+    println!("storm of {} members, seed {seed}", fixture.size());
     let mut rng = Rng(seed);
     let mut away = Outages::default();
     let scenario = async {
         for _ in 0..steps {
-            away.next(ground, &mut rng).await;
+            away.next(fixture, &mut rng).await;
             a_moment().await;
         }
-        away.restore(ground).await;
+        away.restore(fixture).await;
     };
-    let (history, _) = under_load(ground, scenario).await;
+    let (history, _) = under_load(fixture, scenario).await;
     println!("{} answers, {} outcomes unknown", history.answered(), history.unknown());
 }
 
@@ -200,28 +201,28 @@ struct Outages {
 
 impl Outages {
     /// Fails one more member, or restores all of them.
-    async fn next(&mut self, ground: &dyn Ground, rng: &mut Rng) {
-        let at = rng.below(ground.size());
+    async fn next(&mut self, fixture: &dyn Fixture, rng: &mut Rng) {
+        let at = rng.below(fixture.size());
         let away = self.killed.len() + self.cut.len();
         let is_away = self.killed.contains(&at) || self.cut.contains(&at);
-        if is_away || 2 * (away + 1) >= ground.size() {
-            led(ground).await;
-            return self.restore(ground).await;
+        if is_away || 2 * (away + 1) >= fixture.size() {
+            led(fixture).await;
+            return self.restore(fixture).await;
         }
-        if ground.can_cut() && rng.below(2) == 0 {
-            ground.cut_off(at);
+        if fixture.can_cut() && rng.below(2) == 0 {
+            fixture.cut_off(at);
             self.cut.push(at);
         } else {
-            ground.kill(at).await;
+            fixture.kill(at).await;
             self.killed.push(at);
         }
     }
 
-    async fn restore(&mut self, ground: &dyn Ground) {
-        ground.heal();
+    async fn restore(&mut self, fixture: &dyn Fixture) {
+        fixture.heal();
         self.cut.clear();
         for at in std::mem::take(&mut self.killed) {
-            ground.start(at).await;
+            fixture.start(at).await;
         }
     }
 }

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use super::{Ground, a_moment, held};
+use super::{Fixture, a_moment, held};
 use crate::ownership::{Answer, Command, Epoch, Shard};
 use crate::{ProposeError, View};
 
@@ -50,21 +50,21 @@ impl History {
     }
 
     /// Sends proposals through one member until the workload is stopped.
-    pub async fn run(&self, ground: &dyn Ground, at: usize, lane: usize) {
+    pub async fn run(&self, fixture: &dyn Fixture, at: usize, lane: usize) {
         for round in lane.. {
             if self.over.load(Relaxed) {
                 return;
             }
             let shard = Shard(u16::try_from(round % usize::from(SHARDS)).unwrap_or(0));
-            if !self.once(ground, at, shard).await {
+            if !self.once(fixture, at, shard).await {
                 a_moment().await;
             }
         }
     }
 
     /// Proposes one release. Returns false if there was no definite result, so that the caller backs off.
-    async fn once(&self, ground: &dyn Ground, at: usize, shard: Shard) -> bool {
-        let Some(member) = ground.member(at) else { return false };
+    async fn once(&self, fixture: &dyn Fixture, at: usize, shard: Shard) -> bool {
+        let Some(member) = fixture.member(at) else { return false };
         let (Some(by), epoch) = held(&member.map(), shard) else { return false };
         let command = Command::Release { shard, epoch, by, to: Some(by) };
         let began = Instant::now();

@@ -47,7 +47,7 @@ impl Agreement for Cluster {
 }
 
 /// The test fixture: a bootstrapped group whose members are all voters.
-pub trait Ground: Send + Sync {
+pub trait Fixture: Send + Sync {
     /// How many members there are, running or not.
     fn size(&self) -> usize;
 
@@ -88,10 +88,10 @@ pub fn join_of(at: usize, nonce: u128) -> Command {
 }
 
 /// Retries a proposal until it succeeds. Panics after `WAIT`.
-pub async fn insist(ground: &dyn Ground, at: usize, command: &Command) -> Answer {
+pub async fn insist(fixture: &dyn Fixture, at: usize, command: &Command) -> Answer {
     let until = Instant::now() + WAIT;
     loop {
-        let member = ground.member(at).expect("the member should be running");
+        let member = fixture.member(at).expect("the member should be running");
         match member.propose(command.clone(), WAIT / 4).await {
             Ok(answer) => return answer,
             Err(error) => assert!(Instant::now() < until, "member {at}: {command}: {error}"),
@@ -100,10 +100,10 @@ pub async fn insist(ground: &dyn Ground, at: usize, command: &Command) -> Answer
 }
 
 /// Waits for a leader, and returns its index.
-pub async fn led(ground: &dyn Ground) -> usize {
+pub async fn led(fixture: &dyn Fixture) -> usize {
     let until = Instant::now() + WAIT;
     loop {
-        if let Some(leader) = ground.leader() {
+        if let Some(leader) = fixture.leader() {
             return leader;
         }
         assert!(Instant::now() < until, "no leader was elected in time");
@@ -113,10 +113,10 @@ pub async fn led(ground: &dyn Ground) -> usize {
 
 /// Waits until all running members have applied the same index, checks that their maps are equal, and returns
 /// that view.
-pub async fn settled(ground: &dyn Ground) -> Arc<View> {
+pub async fn settled(fixture: &dyn Fixture) -> Arc<View> {
     let until = Instant::now() + WAIT;
     loop {
-        let members: Vec<_> = (0..ground.size()).filter_map(|at| ground.member(at)).collect();
+        let members: Vec<_> = (0..fixture.size()).filter_map(|at| fixture.member(at)).collect();
         let views: Vec<Arc<View>> = members.iter().map(|member| member.map()).collect();
         let newest = views.iter().max_by_key(|view| view.applied).expect("a member should be running");
         let Some(behind) = views.iter().position(|view| view.applied < newest.applied) else {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_cluster::contract::{Agreement, Ground, WAIT, a_moment};
+use holdfast_cluster::contract::{Agreement, Fixture, WAIT, a_moment};
 use holdfast_cluster::transport::local::Network;
 use holdfast_cluster::transport::tcp::Tcp;
 use holdfast_cluster::transport::{BoxFuture, Peer, Transport};
@@ -216,7 +216,7 @@ async fn opened(dir: &std::path::Path, config: &Config, transport: &Arc<dyn Tran
     }
 }
 
-impl Ground for Members {
+impl Fixture for Members {
     fn size(&self) -> usize {
         self.slots.len()
     }

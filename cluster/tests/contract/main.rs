@@ -19,7 +19,7 @@ mod zones;
 use std::time::Duration;
 
 use fixture::{Members, Wire, shown};
-use holdfast_cluster::contract::{self, Ground};
+use holdfast_cluster::contract::{self, Fixture};
 use holdfast_cluster::transport::local::Network;
 use tokio::sync::Mutex;
 
@@ -29,7 +29,7 @@ static SERIAL: Mutex<()> = Mutex::const_new(());
 async fn keeps_the_contract(wire: Wire, size: usize) {
     let _one = SERIAL.lock().await;
     let members = Members::new(wire, size).founded(16).await.all_vote().await;
-    let fixture: &dyn Ground = &members;
+    let fixture: &dyn Fixture = &members;
     contract::bootstrapped(fixture).await;
     contract::calm(fixture).await;
     contract::idempotent(fixture).await;

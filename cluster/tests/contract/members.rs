@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use holdfast_cluster::contract::{Ground, WAIT, bootstrapped, insist, join_of, led, name_of, settled};
+use holdfast_cluster::contract::{Fixture, WAIT, bootstrapped, insist, join_of, led, name_of, settled};
 use holdfast_cluster::ownership::{Answer, Command, NodeName, Reason, State};
 use holdfast_cluster::transport::local::Network;
 use holdfast_cluster::{BootstrapError, Cluster, Config, JoinError, MemberError, ProposeError};

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
-use holdfast_cluster::contract::{Ground, WAIT, bootstrapped, join_of, led};
+use holdfast_cluster::contract::{Fixture, WAIT, bootstrapped, join_of, led};
 use holdfast_cluster::ownership::Answer;
 use holdfast_cluster::transport::local::Network;
 

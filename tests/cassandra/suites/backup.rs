@@ -19,7 +19,7 @@ use self::story::Round;
 use super::documents::store;
 use super::fresh::Fresh;
 use crate::faults::node::support::customer::texts;
-use crate::faults::node::support::http::ask;
+use crate::faults::node::support::http::http_request;
 use crate::faults::node::support::node::{KEY, Node};
 use crate::faults::node::support::wait::until;
 use crate::faults::node::support::{self, Customer, Desk};
@@ -188,7 +188,7 @@ impl Writer {
     async fn continues(&self, acknowledged: usize) {
         let sent = self.sent.load(SeqCst);
         let seq = self.seq.load(SeqCst);
-        let rejected = self.customer.ask("GET", &format!("/events?from={seq}")).send().await;
+        let rejected = self.customer.request("GET", &format!("/events?from={seq}")).send().await;
         assert_eq!((rejected.status, rejected.code().as_str()), (409, "rewound"), "{}", rejected.text);
         let restored = self.numbers().await;
         assert_eq!(restored, (1..=restored.len()).collect::<Vec<_>>());
@@ -199,7 +199,7 @@ impl Writer {
         );
         let next = restored.len() + 1;
         let body = json!({"id": format!("m{next}"), "text": next.to_string(), "after": 0});
-        self.customer.ask("POST", "/messages").json(&body).send().await.good();
+        self.customer.request("POST", "/messages").json(&body).send().await.good();
         assert_eq!(self.numbers().await.len(), next);
     }
 
@@ -213,9 +213,9 @@ async fn open_and_close(node: String, is_over: Arc<AtomicBool>) {
     while !is_over.load(SeqCst) {
         pace.tick().await;
         let body = json!({"service": "support", "nick": "Cleo", "text": "in a hurry"});
-        let created = ask("POST", &format!("{node}/v1/sessions")).json(&body).send().await.json();
+        let created = http_request("POST", &format!("{node}/v1/sessions")).json(&body).send().await.json();
         if let (Some(session), Some(token)) = (created["session"].as_str(), created["token"].as_str()) {
-            let close = ask("POST", &format!("{node}/v1/sessions/{session}/close")).bearer(token);
+            let close = http_request("POST", &format!("{node}/v1/sessions/{session}/close")).bearer(token);
             close.json(&json!({"id": "close"})).send().await.good();
         }
     }

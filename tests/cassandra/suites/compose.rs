@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use super::documents::store;
 use super::fresh::Fresh;
-use crate::faults::node::support::http::ask;
+use crate::faults::node::support::http::http_request;
 use crate::faults::node::support::node::{holdfast, run};
 use crate::faults::node::support::wait::until;
 
@@ -85,7 +85,8 @@ async fn the_nodes_bootstrap_one_cluster_and_share_its_shards() {
     until("three nodes to share 256 shards", || async {
         let mut owned = Vec::new();
         for at in 0..NODES.len() {
-            let metrics = ask("GET", &format!("http://{}:7082/metrics", address(at))).maybe().await?.text;
+            let metrics =
+                http_request("GET", &format!("http://{}:7082/metrics", address(at))).maybe().await?.text;
             let line = metrics.lines().find_map(|line| line.strip_prefix("holdfast_shards_owned "))?;
             owned.push(line.parse::<u32>().ok()?);
         }

@@ -5,34 +5,34 @@ use std::time::{Duration, Instant};
 
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::runtime::SystemRuntime;
-use holdfast::store::contract::{self, Ground};
+use holdfast::store::contract::{self, Fixture};
 use holdfast::store::rows::Rows;
 
 use crate::{contact_points, keyspace};
 
-async fn ground(full: bool) -> Option<Ground> {
+async fn fixture(full: bool) -> Option<Fixture> {
     let options = keyspace::prepared(contact_points()?).await;
     let store = Cassandra::open(SystemRuntime::start(), options, unchecked());
     store.reachable().await;
-    Some(Ground::on(store as Arc<dyn Rows>, full).await)
+    Some(Fixture::on(store as Arc<dyn Rows>, full).await)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn contract() {
-    let Some(ground) = ground(false).await else { return };
-    contract::all(&ground).await;
-    contract::death::late_writes_lose_to_an_erasure(&ground.corner(28)).await;
-    contract::death::late_writes_lose_to_a_rewrite(&ground.corner(31)).await;
+    let Some(fixture) = fixture(false).await else { return };
+    contract::all(&fixture).await;
+    contract::death::late_writes_lose_to_an_erasure(&fixture.case(28)).await;
+    contract::death::late_writes_lose_to_a_rewrite(&fixture.case(31)).await;
 }
 
 /// After 100,000 sessions have ended in one shard, a takeover reads the active list within 100 ms.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "takes a minute; `cargo xtask test --long` runs it alone, on one server"]
 async fn active_list_is_fast_after_many_sessions_end() {
-    let Some(ground) = ground(true).await else { return };
-    let corner = ground.corner(30);
-    contract::lists::many_ends(&corner, true).await;
-    let mut next = corner.owner(9);
+    let Some(fixture) = fixture(true).await else { return };
+    let case = fixture.case(30);
+    contract::lists::many_ends(&case, true).await;
+    let mut next = case.owner(9);
     let took = fastest(5, async || drop(next.list().await.expect("the read should succeed"))).await;
     eprintln!("reading the active list after 100,000 sessions ended took {took:?}");
     assert!(took <= Duration::from_millis(100), "{took:?}");
@@ -42,11 +42,11 @@ async fn active_list_is_fast_after_many_sessions_end() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "takes a minute; `cargo xtask test --long` runs it alone, on one server"]
 async fn long_session_opens_quickly() {
-    let Some(ground) = ground(true).await else { return };
-    let corner = ground.corner(31);
-    contract::sizes::long_journal(&corner, true).await;
-    let mut next = corner.owner(9);
-    let id = corner.session(1);
+    let Some(fixture) = fixture(true).await else { return };
+    let case = fixture.case(31);
+    contract::sizes::long_journal(&case, true).await;
+    let mut next = case.owner(9);
+    let id = case.session(1);
     let took = fastest(5, async || drop(next.open(&id).await.expect("the read should succeed"))).await;
     eprintln!("a session of 100,000 events opens in {took:?}");
     assert!(took <= Duration::from_millis(50), "{took:?}");
@@ -56,8 +56,8 @@ async fn long_session_opens_quickly() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "takes minutes and 3 GB of disk; `cargo xtask test --long` runs it alone, on one server"]
 async fn supports_gigabyte_session() {
-    let Some(ground) = ground(true).await else { return };
-    contract::sizes::large_journal(&ground.corner(29), 1 << 30).await;
+    let Some(fixture) = fixture(true).await else { return };
+    contract::sizes::large_journal(&fixture.case(29), 1 << 30).await;
 }
 
 /// The best of several timings, to exclude noise from other processes.

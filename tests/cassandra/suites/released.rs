@@ -28,7 +28,7 @@ use self::story::{
 };
 use super::documents::store;
 use super::fresh::Fresh;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{self, Plan};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -180,11 +180,14 @@ async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_one
     }
 
     upgrade(&node.data(), &settings).await;
-    let late = customer.ask("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).maybe().await;
+    let late =
+        customer.request("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).maybe().await;
     assert!(late.is_none_or(|answer| answer.status >= 500), "a fenced node acknowledges nothing");
     node.start_again().await;
     let transcript = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
-    assert!(ask("GET", &transcript).bearer(node::KEY).send().await.text.contains("Before the migration"));
+    assert!(
+        http_request("GET", &transcript).bearer(node::KEY).send().await.text.contains("Before the migration")
+    );
 }
 
 /// Records this build's tables in the newest release folder, which `released::record` must create first.

@@ -2,7 +2,7 @@
 
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::runtime::SystemRuntime;
-use holdfast::store::rows::contract::{self, Ground};
+use holdfast::store::rows::contract::{self, Fixture};
 use holdfast::store::rows::{Batch, Table};
 use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
@@ -17,14 +17,15 @@ async fn contract() {
     let salt = format!("{:032x}", runtime.random());
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;
-    let ground = Ground { rows: store, salt };
-    contract::all(&ground).await;
-    let rows = Encrypted::around(ground.rows.clone(), Key::from_bytes(&[1; 32]).as_ref().map(RowCipher::new));
-    contract::all(&Ground { rows, salt: format!("{}-encrypted", ground.salt) }).await;
+    let fixture = Fixture { rows: store, salt };
+    contract::all(&fixture).await;
+    let rows =
+        Encrypted::around(fixture.rows.clone(), Key::from_bytes(&[1; 32]).as_ref().map(RowCipher::new));
+    contract::all(&Fixture { rows, salt: format!("{}-encrypted", fixture.salt) }).await;
 
     // A background write must complete even if the future of an earlier write is never polled.
-    let row = |table| vec![contract::put(table, &ground.partition("unpolled"), b"key", b"value")];
-    let unpolled = ground.rows.write(Batch { mutations: row(Table::Journal) });
-    ground.write(row(Table::RecordIndex)).await;
+    let row = |table| vec![contract::put(table, &fixture.partition("unpolled"), b"key", b"value")];
+    let unpolled = fixture.rows.write(Batch { mutations: row(Table::Journal) });
+    fixture.write(row(Table::RecordIndex)).await;
     drop(unpolled);
 }

@@ -22,8 +22,8 @@ use super::flight::Flight;
 use super::links::Links;
 use super::turns::{Player, Turns};
 use super::verdict::History;
-use crate::corner::Corner;
 use crate::proxy::{Action, On, Proxy, before};
+use crate::salted_rows::SaltedRows;
 use crate::suites::shards::harness::Run;
 
 /// Attempts per operation, because an isolated server takes a while to reconnect.
@@ -142,7 +142,7 @@ impl<'s> Play<'s> {
         let turn = self.player.turn(links).await;
         turn.writes();
         let replica = &self.testbed.replicas[via];
-        let rows = self.corner(if weakly { &replica.weak } else { &replica.strong });
+        let rows = self.salted(if weakly { &replica.weak } else { &replica.strong });
         let mut outcome = Ok(());
         for _ in 0..TRIES {
             let batch = Batch { mutations: flight.mutations().to_vec() };
@@ -154,8 +154,8 @@ impl<'s> Play<'s> {
         panic!("{links:?}, server {via}: {outcome:?}");
     }
 
-    fn corner(&self, store: &Arc<Cassandra>) -> Corner {
-        Corner { store: store.clone(), salt: self.salt }
+    fn salted(&self, store: &Arc<Cassandra>) -> SaltedRows {
+        SaltedRows { store: store.clone(), salt: self.salt }
     }
 
     /// Reads a partition from `pair`.
@@ -192,7 +192,7 @@ impl<'s> Play<'s> {
         let _turn = self.player.turn(links).await;
         let mut outcome = None;
         for attempt in 0..TRIES {
-            match read(&self.corner(rows[attempt % rows.len()])).await {
+            match read(&self.salted(rows[attempt % rows.len()])).await {
                 Ok(found) => return found,
                 Err(error) => outcome = Some(error),
             }
@@ -204,7 +204,7 @@ impl<'s> Play<'s> {
     pub async fn whole<T>(&self, act: impl AsyncFnOnce(Arc<dyn Rows>) -> T) -> T {
         let turn = self.player.turn(Links::Whole).await;
         turn.writes();
-        let rows = self.corner(&self.testbed.replicas[0].strong);
+        let rows = self.salted(&self.testbed.replicas[0].strong);
         for _ in 0..TRIES {
             if rows.check_fence(FenceKey { generation: self.generation, number: 1 }).await.is_ok() {
                 break;

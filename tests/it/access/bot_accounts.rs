@@ -34,11 +34,11 @@ async fn a_bot_account_gets_no_note_address_or_file() {
             ("messages", json!({"text": text, "audience": "staff"})),
             ("data", json!({"set": {"staff.risk": text}})),
         ] {
-            key.ask("POST", &format!("{path}/{route}")).json(&body).send().await.good();
+            key.request("POST", &format!("{path}/{route}")).json(&body).send().await.good();
         }
     };
     write_internally(1).await;
-    let file = customer.ask("POST", "/files?name=a.txt").text("text").send().await.good();
+    let file = customer.request("POST", "/files?name=a.txt").text("text").send().await.good();
 
     let mut socket = robot.ready().await;
     let is_clean = |frame: &Value| assert!(!frame.to_string().contains(HIDDEN), "{frame}");
@@ -57,7 +57,7 @@ async fn a_bot_account_gets_no_note_address_or_file() {
     customer.send("m1", &format!("again: {address}")).await.good();
     read_until("text", "again: ********@*******.***").await;
     until("the board's row", || async {
-        robot.ask("GET", "/v1/board").send().await.good()["open"].get(0).cloned()
+        robot.request("GET", "/v1/board").send().await.good()["open"].get(0).cloned()
     })
     .await;
 
@@ -73,17 +73,20 @@ async fn a_bot_account_gets_no_note_address_or_file() {
             ["agents/me", "board", "inbox", "records", "records?format=csv"].map(|it| format!("/v1/{it}")),
         );
     for route in routes {
-        let response = robot.ask("GET", &route).send().await;
+        let response = robot.request("GET", &route).send().await;
         assert!(response.status < 500 && !response.text.contains(HIDDEN), "{route}: {}", response.text);
     }
-    let events = robot.ask("GET", &format!("{path}/events")).send().await.text;
+    let events = robot.request("GET", &format!("{path}/events")).send().await.text;
     assert!(
         events.contains("parcel for *") && events.contains("gold") && events.contains("a.txt"),
         "{events}"
     );
-    assert_eq!(robot.ask("GET", &format!("{path}/files/{}", file["seq"])).send().await.status, 404);
-    assert_eq!(robot.ask("POST", &format!("{path}/invitations")).json(&json!({})).send().await.status, 403);
+    assert_eq!(robot.request("GET", &format!("{path}/files/{}", file["seq"])).send().await.status, 404);
+    assert_eq!(
+        robot.request("POST", &format!("{path}/invitations")).json(&json!({})).send().await.status,
+        403
+    );
 
     // The node still knows whom to block.
-    robot.ask("PUT", &format!("{path}/block")).json(&json!({})).send().await.good();
+    robot.request("PUT", &format!("{path}/block")).json(&json!({})).send().await.good();
 }

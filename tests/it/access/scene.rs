@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::permissions::{Canary, Permissions};
 use super::script::{self, Request, Variables, split_word};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::Plan;
 use crate::support::socket::Next;
 use crate::support::wait::until;
@@ -122,14 +122,14 @@ pub async fn http(url: &str, request: &Request, token: &str) -> Response {
     let is_multipart = request.body.starts_with("--form");
     let text = if is_multipart { request.body.replace('\n', "\r\n") } else { request.body.clone() };
     let mut call = match request.method.as_str() {
-        "FORM" => ask("POST", url).header("content-type", "application/x-www-form-urlencoded"),
+        "FORM" => http_request("POST", url).header("content-type", "application/x-www-form-urlencoded"),
         method if request.body.starts_with('{') => {
-            ask(method, url).header("content-type", "application/json")
+            http_request(method, url).header("content-type", "application/json")
         }
         method if is_multipart => {
-            ask(method, url).header("content-type", "multipart/form-data; boundary=form")
+            http_request(method, url).header("content-type", "multipart/form-data; boundary=form")
         }
-        method => ask(method, url),
+        method => http_request(method, url),
     };
     if !token.is_empty() {
         call = call.bearer(token);

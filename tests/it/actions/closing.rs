@@ -10,7 +10,7 @@ use crate::support::{Agent, Customer};
 
 impl Shop {
     async fn act(&self, customer: &Customer, act: &str, body: Value) -> Answer {
-        self.sue.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
+        self.sue.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
     }
 
     /// A conversation in which Sue has run a write, and Ann has told the customer that it is done.
@@ -34,7 +34,7 @@ impl Shop {
 }
 
 async fn leave(customer: &Customer) {
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
 }
 
 #[tokio::test]
@@ -60,7 +60,7 @@ async fn staff_cannot_close_over_an_unseen_message() {
     ann.accept(&mut desk, &customer.session).await;
     let last = customer.send("m2", "Please cancel my order.").await.good()["seq"].take();
     let post = async |act: &str, body: Value| {
-        ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
+        ann.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
     };
     assert_eq!(post("close", json!({"after": first})).await.code(), "unread_messages");
     assert_eq!(post("leave", json!({"after": first, "then": "close"})).await.code(), "unread_messages");
@@ -92,12 +92,12 @@ async fn an_agent_cannot_reply_over_an_unseen_failure() {
         let started = shop.step(&customer, "started").await["seq"].take();
         let ended = shop.step(&customer, "ended").await["seq"].take();
         let path = format!("/v1/sessions/{}/messages", customer.session);
-        let send = async |body: Value| ann.ask("POST", &path).json(&body).send().await;
+        let send = async |body: Value| ann.request("POST", &path).json(&body).send().await;
         let early = send(json!({"text": "It is refunded.", "after": started})).await;
         assert_eq!(early.text.contains("unread_messages"), is_held, "{action} {script}: {}", early.text);
         send(json!({"text": "I asked for it.", "after": started, "audience": "staff"})).await.good();
         let question = json!({"id": "m2", "text": "Did it work?", "after": started});
-        customer.ask("POST", "/messages").json(&question).send().await.good();
+        customer.request("POST", "/messages").json(&question).send().await.good();
         send(json!({"text": "It did not work.", "after": ended})).await.good();
     }
 }
@@ -125,7 +125,7 @@ async fn a_write_that_turns_out_not_to_have_happened_stays_listed_until_it_is_de
     assert_eq!((&retry["repeated"], &retry["seq"]), (&json!(true), &first["seq"]));
     shop.await_reason(&customer, "unanswered").await;
     let dismiss = format!("/v1/follow-ups/{}/dismiss", customer.session);
-    assert_eq!(shop.sue.ask("POST", &dismiss).send().await.status, 204);
+    assert_eq!(shop.sue.request("POST", &dismiss).send().await.status, 204);
     listed(&shop.sue, &[]).await;
 }
 
@@ -137,7 +137,7 @@ async fn a_confirmed_write_can_be_approved_after_its_customer_has_left() {
     listed(&shop.sue, &[&customer.session]).await;
     let ben = Agent::sign_in(&shop.node, "ben").await;
     let approve = format!("/v1/sessions/{}/actions/{proposal}/approve", customer.session);
-    ben.ask("POST", &approve).json(&json!({})).send().await.good();
+    ben.request("POST", &approve).json(&json!({})).send().await.good();
     assert_eq!(shop.end(&customer).await, "ok response 1");
     // Nobody has told the customer.
     shop.await_reason(&customer, "unanswered").await;

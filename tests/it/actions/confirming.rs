@@ -19,7 +19,7 @@ impl Shop {
 
     /// Sends a customer's message, and returns the event that follows it.
     async fn answer(&self, customer: &Customer, message: Value) -> Value {
-        let sent = customer.ask("POST", "/messages").json(&message).send().await.good();
+        let sent = customer.request("POST", "/messages").json(&message).send().await.good();
         self.event(customer, |event| event["seq"] == sent["seq"].as_u64().expect("a seq") + 1).await
     }
 }

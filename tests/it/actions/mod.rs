@@ -162,7 +162,7 @@ impl Shop {
 
     async fn post(&self, customer: &Customer, below: &str, body: &Value) -> Answer {
         self.sue
-            .ask("POST", &format!("/v1/sessions/{}/actions{below}", customer.session))
+            .request("POST", &format!("/v1/sessions/{}/actions{below}", customer.session))
             .json(body)
             .send()
             .await
@@ -183,7 +183,7 @@ impl Shop {
     async fn event(&self, customer: &Customer, is_wanted: impl Fn(&Value) -> bool) -> Value {
         let path = format!("/v1/sessions/{}/transcript", customer.session);
         until("an event", || async {
-            let transcript = self.sue.ask("GET", &path).send().await.good();
+            let transcript = self.sue.request("GET", &path).send().await.good();
             transcript["events"].as_array()?.iter().rfind(|event| is_wanted(event)).cloned()
         })
         .await

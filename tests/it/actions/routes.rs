@@ -17,7 +17,7 @@ async fn an_agents_action_is_signed_sent_once_masked_and_counted() {
     let shop = Shop::start().await;
     let customer = shop.chat("desk").await;
     let listed =
-        shop.sue.ask("GET", &format!("/v1/sessions/{}/actions", customer.session)).send().await.good();
+        shop.sue.request("GET", &format!("/v1/sessions/{}/actions", customer.session)).send().await.good();
     assert_eq!(
         json!([listed["actions"][5]["name"], listed["actions"][5]["bound"]]),
         json!(["write", ["customer"]])
@@ -53,10 +53,10 @@ async fn an_agents_action_is_signed_sent_once_masked_and_counted() {
     let metrics = shop.node.admin("GET", "/metrics").send().await.text;
     assert!(metrics.contains("holdfast_actions_total{action=\"write\",outcome=\"ok\"} 1\n"));
     assert_eq!(audit_entries(&shop.node, "action=action_run").await[0]["detail"], "write");
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     let report = format!("/v1/statistics?metrics=action_outcomes&{}", around_now());
     until("the report", || async {
-        shop.sue.ask("GET", &report).send().await.good().to_string().contains(r#"{"ok":1}"#).then_some(())
+        shop.sue.request("GET", &report).send().await.good().to_string().contains(r#"{"ok":1}"#).then_some(())
     })
     .await;
 }
@@ -112,11 +112,11 @@ async fn a_bots_account_reads_no_bound_argument_and_runs_no_action() {
     let mut socket = robot.ready().await;
     robot.accept(&mut socket, &customer.session).await;
     let path = format!("/v1/sessions/{}", customer.session);
-    let transcript = robot.ask("GET", &format!("{path}/transcript")).send().await.good();
+    let transcript = robot.request("GET", &format!("{path}/transcript")).send().await.good();
     let proposed = transcript["events"].as_array().unwrap().iter().find(|it| it["step"] == "proposed");
     assert!(!proposed.expect("the proposal").to_string().contains("c-1"), "{proposed:?}");
     let run = json!({"action": "write", "arguments": {"script": "200"}});
-    assert_eq!(robot.ask("POST", &format!("{path}/actions")).json(&run).send().await.status, 403);
+    assert_eq!(robot.request("POST", &format!("{path}/actions")).json(&run).send().await.status, 403);
 }
 
 #[tokio::test]
@@ -125,9 +125,9 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
     let first = shop.begin("write", "500").await;
     let proposal = shop.step(&first, "ended").await["proposal"].take();
     let close = format!("/v1/sessions/{}/close", first.session);
-    shop.sue.ask("POST", &close).json(&json!({})).send().await.good();
+    shop.sue.request("POST", &close).json(&json!({})).send().await.good();
     until("the follow-up", || async {
-        shop.sue.ask("GET", "/v1/follow-ups").send().await.text.contains(&first.session).then_some(())
+        shop.sue.request("GET", "/v1/follow-ups").send().await.text.contains(&first.session).then_some(())
     })
     .await;
     let run_again = async |action: &str| {
@@ -135,7 +135,7 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
         shop.event(&again, |event| event["type"] == "identified").await;
         shop.run(&again, action, "200").await.good();
         let end = shop.end(&again).await;
-        again.ask("POST", "/close").json(&json!({})).send().await.good();
+        again.request("POST", "/close").json(&json!({})).send().await.good();
         end
     };
     assert_eq!(run_again("read").await, "ok response 1");
@@ -145,7 +145,7 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
     shop.post(&first, &format!("/{proposal}/outcome"), &json!({"happened": false})).await.good();
     until("its head", || async {
         let path = format!("/v1/follow-ups/{}", first.session);
-        (shop.sue.ask("GET", &path).send().await.good()["entry"]["reason"] == "unanswered").then_some(())
+        (shop.sue.request("GET", &path).send().await.good()["entry"]["reason"] == "unanswered").then_some(())
     })
     .await;
     assert_eq!(run_again("write").await, "ok response 1");
@@ -155,7 +155,7 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
 async fn the_consoles_test_sends_a_read_and_only_previews_a_write() {
     let shop = Shop::start().await;
     let test = async |action: &str, body: &Value| {
-        shop.sue.ask("POST", &format!("/v1/admin/actions/{action}/test")).json(body).send().await
+        shop.sue.request("POST", &format!("/v1/admin/actions/{action}/test")).json(body).send().await
     };
     let body = json!({"arguments": {"script": "404"}, "bound": {"customer": "c-1"}});
     for action in ["idempotent", "write"] {
@@ -182,16 +182,18 @@ async fn an_unknown_outcome_stays_a_follow_up_until_an_agent_records_it() {
     let proposal = shop.step(&customer, "ended").await["proposal"].take();
     let ann = Agent::sign_in(&shop.node, "ann").await;
     let outcome = format!("/v1/sessions/{}/actions/{proposal}/outcome", customer.session);
-    let record = async || ann.ask("POST", &outcome).json(&json!({"id": "r1", "happened": true})).send().await;
+    let record =
+        async || ann.request("POST", &outcome).json(&json!({"id": "r1", "happened": true})).send().await;
     assert!(record().await.status >= 400, "she does not hold the open conversation");
 
     let close = format!("/v1/sessions/{}/close", customer.session);
-    shop.sue.ask("POST", &close).json(&json!({})).send().await.good();
+    shop.sue.request("POST", &close).json(&json!({})).send().await.good();
     shop.event(&customer, |event| event["type"] == "stopped").await;
-    let is_listed = async || ann.ask("GET", "/v1/follow-ups").send().await.good()["entries"][0].is_object();
+    let is_listed =
+        async || ann.request("GET", "/v1/follow-ups").send().await.good()["entries"][0].is_object();
     until("the follow-up", || async { is_listed().await.then_some(()) }).await;
     let dismiss =
-        async || ann.ask("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
+        async || ann.request("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
     // The first dismissal may only settle the customer's own wait.
     dismiss().await;
     assert_eq!(dismiss().await.code(), "action_unresolved");

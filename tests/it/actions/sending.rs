@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::Shop;
 use crate::restore::command;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 use crate::support::{Agent, copy_directory};
 
@@ -82,7 +82,7 @@ async fn a_graceful_stop_waits_for_a_running_write() {
     shop.node.signal(Signal::TERM);
     let status = format!("{}/v1/sessions/{}", shop.node.public(), customer.session);
     until("the shard to stop serving", || async {
-        ask("GET", &status)
+        http_request("GET", &status)
             .bearer(&customer.token)
             .maybe()
             .await

@@ -6,7 +6,7 @@ use holdfast::node::ops;
 use serde_json::Value;
 
 use super::support::{account, admin, audit_entries, start};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::{Agent, Customer};
 
@@ -51,9 +51,13 @@ async fn every_admin_operation_rejects_everyone_but_admins() {
     let on_ops = both.iter().chain(&ops_only).map(|operation| (node.ops(), operation));
     for (listener, (method, path)) in on_staff.chain(on_ops) {
         let url = format!("{listener}{path}");
-        assert_eq!(ask(method, &url).send().await.status, 401, "anonymous: {method} {url}");
+        assert_eq!(http_request(method, &url).send().await.status, 401, "anonymous: {method} {url}");
         for (who, token, status) in &callers {
-            assert_eq!(ask(method, &url).bearer(token).send().await.status, *status, "{who}: {method} {url}");
+            assert_eq!(
+                http_request(method, &url).bearer(token).send().await.status,
+                *status,
+                "{who}: {method} {url}"
+            );
         }
     }
     let on_public = both.iter().chain(&ops_only).map(|operation| (node.public(), operation));
@@ -61,15 +65,15 @@ async fn every_admin_operation_rejects_everyone_but_admins() {
         on_public.chain(ops_only.iter().map(|operation| (node.staff(), operation)))
     {
         // A path of the staff listener may have other methods.
-        let status = ask(method, &format!("{listener}{path}")).bearer(KEY).send().await.status;
+        let status = http_request(method, &format!("{listener}{path}")).bearer(KEY).send().await.status;
         let is_absent = status == 404 || status == 405 && listener == node.staff();
         assert!(is_absent, "{status} for {method} {listener}{path}");
     }
 
     // The role alone is enough, in any unit and on both listeners.
     let ada = Agent::sign_in(&node, "ada").await;
-    ada.ask("GET", "/v1/admin/audit").send().await.good();
-    ask("GET", &format!("{}/v1/admin/audit", node.ops())).bearer(&ada.token).send().await.good();
+    ada.request("GET", "/v1/admin/audit").send().await.good();
+    http_request("GET", &format!("{}/v1/admin/audit", node.ops())).bearer(&ada.token).send().await.good();
     assert_eq!(node.admin("GET", "/v1/admin/unknown").send().await.status, 404);
     assert_eq!(admin(&node, "PATCH", "/v1/admin/audit").send().await.status, 405);
 

@@ -68,9 +68,14 @@ async fn visit(node: &Node, service: &str, text: &str) -> Customer {
 async fn fill(node: &Node, customer: &Customer) -> String {
     let post = async |path: &str, body: Value| admin(node, "POST", path).json(&body).send().await.good();
     let path = format!("/v1/sessions/{}", customer.session);
-    customer.ask("POST", "/files?name=CON%3A%3Cb%3E%20l%C3%BCd.png").text_body(picture()).send().await.good();
-    let removed = customer.ask("POST", "/files?name=removed.txt").text("removedword").send().await.good();
-    assert_eq!(customer.ask("DELETE", &format!("/files/{}", removed["seq"])).send().await.status, 204);
+    customer
+        .request("POST", "/files?name=CON%3A%3Cb%3E%20l%C3%BCd.png")
+        .text_body(picture())
+        .send()
+        .await
+        .good();
+    let removed = customer.request("POST", "/files?name=removed.txt").text("removedword").send().await.good();
+    assert_eq!(customer.request("DELETE", &format!("/files/{}", removed["seq"])).send().await.status, 204);
     admin(node, "POST", &format!("{path}/files?name=check.txt&audience=staff"))
         .text("stafffile")
         .send()
@@ -141,7 +146,7 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
     let main = visit(&node, "support", MARKUP).await;
     let other = visit(&node, "other", "otherunitword").await;
     let excluded = visit(&node, "support", "excludedword").await;
-    other.ask("POST", "/close").json(&json!({})).send().await.good();
+    other.request("POST", "/close").json(&json!({})).send().await.good();
     let contact = fill(&node, &main).await;
     until("the links", || async {
         let preview =
@@ -151,7 +156,7 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
     .await;
     let adam = Agent::sign_in(&node, "adam").await;
     for term in ["kim@example.com", &contact] {
-        let found = adam.ask("GET", &format!("/v1/admin/contacts?q={term}")).send().await.good();
+        let found = adam.request("GET", &format!("/v1/admin/contacts?q={term}")).send().await.good();
         assert_eq!(found["contacts"][0]["contact_id"], contact, "an admin needs no other role");
     }
 
@@ -186,7 +191,7 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
 async fn a_failure_midway_aborts_the_response() {
     let node = start(TABLES).await;
     let customer = visit(&node, "support", "Hello").await;
-    customer.ask("POST", "/files?name=lid.png").text_body(picture()).send().await.good();
+    customer.request("POST", "/files?name=lid.png").text_body(picture()).send().await.good();
     let copies = crate::files::copies(&node.data().join("files"));
     std::fs::write(copies.first().expect("the stored file"), "truncated").expect("writable");
     let response = admin(&node, "POST", ROUTE).json(&json!({"session": customer.session})).maybe().await;

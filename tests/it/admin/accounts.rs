@@ -9,12 +9,12 @@ use serde_json::{Value, json};
 
 use super::support::{PASSWORD_HASH, account, admin, start};
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::center;
 use crate::support::{Agent, Node};
 
 async fn post(node: &Node, path: &str, body: Value) -> Answer {
-    ask("POST", &format!("{}/v1/sign-in{path}", node.staff())).json(&body).send().await
+    http_request("POST", &format!("{}/v1/sign-in{path}", node.staff())).json(&body).send().await
 }
 
 /// Gives an agent a second factor, and returns the response with its `request`.
@@ -96,7 +96,7 @@ async fn a_required_second_factor_applies_by_role_and_never_to_bots_or_keys() {
 
         let enabled = enable_second_factor(&node, "sue").await;
         let sue = Agent::with_token(&node, enabled["signed_in"]["token"].as_str().expect("a token"));
-        let remove = sue.ask("POST", "/v1/agents/me/second-factor/remove");
+        let remove = sue.request("POST", "/v1/agents/me/second-factor/remove");
         assert_eq!(
             remove.json(&json!({"code": enabled["recovery_codes"][0]})).send().await.code(),
             "not_allowed"

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::support::{admin, start};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 
 const LOGO: &str = "data:image/png;base64,iVBORw0KGgo=";
 
@@ -14,12 +14,12 @@ async fn the_widget_and_its_button_get_the_stored_appearance() {
          headline = {{ en = 'Hello', de = 'Hallo' }}\n"
     ))
     .await;
-    let get = |path: &str| ask("GET", &format!("{}/v1/services/{path}", node.public())).send();
+    let get = |path: &str| http_request("GET", &format!("{}/v1/services/{path}", node.public())).send();
     let expected = json!({"logo": LOGO, "accent": "#7a1fa2", "headline": "Hallo"});
     assert_eq!(get("support?language=de-AT").await.good()["appearance"], expected);
     assert!(get("sales").await.good().get("appearance").is_none());
 
-    let script = || ask("GET", &format!("{}/chat.js", node.public()));
+    let script = || http_request("GET", &format!("{}/chat.js", node.public()));
     let first = script().send().await;
     assert!(first.text.contains("[\"#7a1fa2\",\"start\"]"), "{}", first.text);
     let again = || script().header("if-none-match", &format!("\"{}\"", first.tag)).send();

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::support::{admin, audit_entries, start};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::provider::{CLIENT, Provider, REDIRECT};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -12,7 +12,7 @@ use crate::support::{Agent, Customer, Node};
 const CANARY: &str = "zebracanary";
 
 async fn sign_in(node: &Node, body: &Value) -> Answer {
-    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(body).send().await
+    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(body).send().await
 }
 
 /// `ACTOR ACTION OUTCOME` of each match, oldest first.
@@ -59,7 +59,7 @@ async fn sign_ins(node: &Node, provider: &Provider) {
     let sso = json!({"code": code, "verifier": "verifier", "nonce": "nonce", "redirect": REDIRECT, "device": "=1+1"});
     let token = sign_in(node, &sso).await.good()["token"].as_str().expect("a token").to_owned();
     Agent::with_token(node, &token)
-        .ask("POST", "/v1/sign-out")
+        .request("POST", "/v1/sign-out")
         .header("x-request-id", "r-1")
         .send()
         .await
@@ -82,7 +82,7 @@ async fn reads_and_blocks(node: &Node) {
     let session = Customer::create_with(node, &body).await.session;
     let sue = Agent::sign_in(node, "sue").await;
     let ann = Agent::sign_in(node, "ann").await;
-    let get = async |who: &Agent, path: String| who.ask("GET", &path).send().await;
+    let get = async |who: &Agent, path: String| who.request("GET", &path).send().await;
     let contact = until("the conversation's contact", || async {
         let found = get(&sue, format!("/v1/contacts?q={CANARY}@example.com")).await.good();
         let contact = found["contacts"][0]["contact_id"].as_str()?.to_owned();
@@ -98,7 +98,7 @@ async fn reads_and_blocks(node: &Node) {
     get(&sue, format!("/v1/records/{session}/transcript")).await.good();
     assert_ne!(get(&ann, format!("/v1/records/{session}/transcript")).await.status, 200);
     assert_eq!(get(&sue, format!("/v1/sessions/{session}/files/1")).await.status, 404);
-    sue.ask("PUT", &format!("/v1/sessions/{session}/block")).json(&json!({})).send().await.good();
+    sue.request("PUT", &format!("/v1/sessions/{session}/block")).json(&json!({})).send().await.good();
     let expected = [
         "agent:sue contact_read done",
         "agent:sue events_read done",
@@ -117,7 +117,7 @@ async fn reads_and_blocks(node: &Node) {
     let exported = ["agent:sue record_export requested", "agent:sue record_export done"];
     assert_eq!(summary(node, "action=record_export").await, exported);
 
-    let rejected = ask("GET", &format!("{}/v1/config", node.ops())).bearer(&ann.token).send().await;
+    let rejected = http_request("GET", &format!("{}/v1/config", node.ops())).bearer(&ann.token).send().await;
     assert_eq!(rejected.status, 403);
     assert_eq!(audit_entries(node, "action=admin_request").await[0]["detail"], "GET /v1/config");
 }

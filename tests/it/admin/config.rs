@@ -4,7 +4,7 @@ use futures_util::future::join_all;
 use serde_json::{Value, json};
 
 use super::support::{PASSWORD_HASH, admin, audit_entries, start};
-use crate::support::http::{Answer, Ask, ask};
+use crate::support::http::{Answer, HttpRequest, http_request};
 use crate::support::node::{KEY, Plan, center, run};
 use crate::support::{Agent, Node};
 
@@ -14,7 +14,7 @@ async fn get(node: &Node, below: &str) -> Value {
     admin(node, "GET", &format!("/v1/admin/config{below}")).send().await.good()
 }
 
-async fn send(request: Ask, (base, key): (u64, &str), body: &Value) -> Answer {
+async fn send(request: HttpRequest, (base, key): (u64, &str), body: &Value) -> Answer {
     request.header("If-Match", &base.to_string()).header("Idempotency-Key", key).json(body).send().await
 }
 
@@ -32,7 +32,7 @@ async fn stored_text(node: &Node) -> String {
 
 async fn sign_in(node: &Node, agent: &str, password: &str) -> Answer {
     let credentials = json!({ "agent": agent, "password": password });
-    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&credentials).send().await
+    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&credentials).send().await
 }
 
 #[tokio::test]
@@ -45,7 +45,7 @@ async fn admins_who_edit_at_once_lose_nothing() {
         let body = json!({ "edits": [{ "section": "tag", "name": name, "create": true }] });
         let mut base = 1;
         loop {
-            let answer = send(admins[number % 2].ask("POST", CHANGES), (base, &name), &body).await;
+            let answer = send(admins[number % 2].request("POST", CHANGES), (base, &name), &body).await;
             if answer.status == 200 {
                 return answer.json()["version"].as_u64().expect("a version");
             }
@@ -60,7 +60,7 @@ async fn admins_who_edit_at_once_lose_nothing() {
     assert!(stored_text(&node).await.starts_with(before.trim_end()), "comments and order survive");
 
     let first = json!({ "edits": set("agent", "ann", json!({ "capacity": 2, "nick": "A" }))["edits"], "note": "Fewer chats" });
-    send(admins[0].ask("POST", CHANGES), (7, "first"), &first).await.good();
+    send(admins[0].request("POST", CHANGES), (7, "first"), &first).await.good();
     let second = post(&node, "/changes", (7, "second"), &set("agent", "ann", json!({ "capacity": 3 }))).await;
     let body = second.json();
     assert_eq!((second.code(), &body["change_count"]), ("version_conflict".into(), &json!(2)));
@@ -327,11 +327,12 @@ async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another
     let mut node = Plan::new().set("HOLDFAST_ADMIN__CONSOLE", "read-only").start().await;
     let token = Agent::sign_in(&node, "ann").await.token;
     let set_away = async |node: &Node, until: Value| {
-        let request = Agent::with_token(node, &token).ask("PUT", "/v1/agents/me/away");
+        let request = Agent::with_token(node, &token).request("PUT", "/v1/agents/me/away");
         assert_eq!(request.json(&json!({ "until": until })).send().await.status, 204);
     };
     let away_until = async |node: &Node| {
-        let page = Agent::with_token(node, &token).ask("GET", "/v1/colleagues?agent=ann").send().await.good();
+        let page =
+            Agent::with_token(node, &token).request("GET", "/v1/colleagues?agent=ann").send().await.good();
         page["agents"][0]["away_until"].clone()
     };
     let apply = async |node: &Node, base: &str, keys: &str| {

@@ -45,12 +45,12 @@ async fn edit(node: &Node, contact: &str, body: Value) -> Answer {
 /// An anonymous conversation, the next one of its thread in which the customer gave an address, and its contact.
 async fn late_identified_thread(node: &Node) -> [String; 3] {
     let first = Customer::create(node, "inbox").await;
-    first.ask("POST", "/close").json(&json!({})).send().await.good();
-    let reopened = first.ask("POST", "/reopen").send().await.good();
+    first.request("POST", "/close").json(&json!({})).send().await.good();
+    let reopened = first.request("POST", "/reopen").send().await.good();
     let field = |name: &str| reopened[name].as_str().expect("a text");
     let second = Customer::known(node, field("session"), 1, field("token"));
     let email = json!({"set": {"customer.email": "quokka@example.com"}});
-    second.ask("POST", "/data").json(&email).send().await.good();
+    second.request("POST", "/data").json(&email).send().await.good();
     let contact = until("the contact", || async {
         let record = admin(node, "GET", &format!("/v1/records/{}", second.session)).send().await.json();
         record["contact_id"].as_str().filter(|id| *id != second.session).map(str::to_owned)
@@ -181,7 +181,7 @@ async fn parked_and_newly_archived_conversations_are_erased_on_a_full_store() {
     let node = start(INBOX).await;
     let (parked, contact) = open_chat(&node, "inbox", "quokka").await;
     let sue = Agent::sign_in(&node, "sue").await;
-    let act = |name: &str| sue.ask("POST", &format!("/v1/sessions/{}/{name}", parked.session));
+    let act = |name: &str| sue.request("POST", &format!("/v1/sessions/{}/{name}", parked.session));
     let after = act("pull").json(&json!({})).send().await.good()["seq"].clone();
     act("park").json(&json!({"after": after})).send().await.good();
     preview(&node, &contact).await;

@@ -25,7 +25,7 @@ fn behavior(text: &str) -> ([bool; 4], u32) {
 
 /// Whether a service has the inbox, and whether it takes messages.
 async fn switches(node: &Node, service: &str) -> Value {
-    let choices = Agent::sign_in(node, "sue").await.ask("GET", "/v1/choices").send().await.good();
+    let choices = Agent::sign_in(node, "sue").await.request("GET", "/v1/choices").send().await.good();
     let mut services = choices["services"].as_array().expect("services").iter();
     let found = services.find(|it| it["service"] == service).expect("the service");
     json!([found["inbox"], found["leave_message"]])

@@ -7,7 +7,7 @@ use holdfast_testkit::node::Node;
 use serde_json::json;
 
 use crate::support::agent::PASSWORD;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::holdfast;
 use crate::support::wait::until;
 
@@ -26,7 +26,7 @@ async fn signs_in(data: &Path, private: Option<&str>) -> [bool; 2] {
     for (works, password) in works.iter_mut().zip([PASSWORD, PRIVATE]) {
         for agent in ["sue", "eva"] {
             let body = json!({"agent": agent, "password": password, "device": "test"});
-            *works |= ask("POST", &url).json(&body).send().await.status == 200;
+            *works |= http_request("POST", &url).json(&body).send().await.status == 200;
         }
     }
     works

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::support::{admin, start};
 use crate::messaging::support::Harness;
 use crate::reports::support::wait_for_total;
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -41,9 +41,9 @@ pub(super) fn containing(directory: &Path, text: &str) -> Vec<PathBuf> {
     files(directory).into_iter().filter(contains).collect()
 }
 
-fn creation(node: &Node) -> Ask {
+fn creation(node: &Node) -> HttpRequest {
     let body = json!({"service": "support", "nick": CANARY, "text": CANARY, "contact": {"order": CANARY}});
-    ask("POST", &format!("{}/v1/sessions", node.public()))
+    http_request("POST", &format!("{}/v1/sessions", node.public()))
         .header("idempotency-key", "a-creation-key-of-the-test")
         .json(&body)
 }
@@ -58,8 +58,8 @@ async fn assert_rejected(node: &Node, customer: &Customer) {
         ["sessions/{}", "sessions/{}/events", "records/{}", "records/{}/transcript", "records/{}/statistics"];
     let staff =
         staff.map(|path| admin(node, "GET", &format!("/v1/{}", path.replace("{}", &customer.session))));
-    let own = ["", "/events", "/transcript", "/files/1"].map(|path| customer.ask("GET", path));
-    let message = customer.ask("POST", "/messages").json(&json!({"id": "late", "text": CANARY}));
+    let own = ["", "/events", "/transcript", "/files/1"].map(|path| customer.request("GET", path));
+    let message = customer.request("POST", "/messages").json(&json!({"id": "late", "text": CANARY}));
     for (number, request) in staff.into_iter().chain(own).chain([message, creation(node)]).enumerate() {
         let answer = request.send().await;
         assert_eq!(
@@ -80,11 +80,11 @@ async fn an_erased_conversation_is_gone_from_the_api_and_from_every_file() {
     let made = creation(&node).send().await.good();
     let field = |name: &str| made[name].as_str().expect("a text");
     let customer = Customer::known(&node, field("session"), 1, field("token"));
-    customer.ask("POST", "/files?name=a.txt").text(CANARY).send().await.good();
+    customer.request("POST", "/files?name=a.txt").text(CANARY).send().await.good();
     let kept = Customer::create(&node, "support").await;
     kept.send("m1", "zqkeptzq").await.good();
     for ended in [&customer, &kept] {
-        ended.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+        ended.request("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
     }
     until("the search hit", || async { (hits(&node, CANARY).await == 1).then_some(()) }).await;
     assert_eq!(containing(&node.data().join("files"), CANARY).len(), 1);
@@ -120,19 +120,19 @@ async fn an_erased_conversation_is_gone_from_the_api_and_from_every_file() {
 async fn a_held_file_is_hidden_and_a_genesys_client_sees_an_erased_chat_as_ended() {
     let node = start("[gms]\n").await;
     let customer = Customer::create(&node, "support").await;
-    let seq = customer.ask("POST", "/files?name=a.txt").text(CANARY).send().await.good()["seq"].clone();
-    let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
+    let seq = customer.request("POST", "/files?name=a.txt").text(CANARY).send().await.good()["seq"].clone();
+    let link = customer.request("GET", &format!("/files/{seq}")).send().await.good();
     let hold = admin(&node, "POST", "/v1/admin/holds").header("idempotency-key", "a-hold-key-of-the-test");
     hold.json(&json!({"session": customer.session, "reference": "case-2"})).send().await.good();
     for _ in 0..2 {
-        assert_eq!(customer.ask("DELETE", &format!("/files/{seq}")).send().await.status, 204);
+        assert_eq!(customer.request("DELETE", &format!("/files/{seq}")).send().await.status, 204);
     }
     let url = format!("{}{}", node.public(), link["url"].as_str().expect("a path"));
-    assert_eq!(ask("GET", &url).send().await.code(), "file_gone");
+    assert_eq!(http_request("GET", &url).send().await.code(), "file_gone");
     assert_eq!(containing(&node.data().join("files"), CANARY).len(), 1);
 
     let post = async |path: &str, form: String| {
-        let request = ask("POST", &format!("{}/genesys/2/chat/support{path}", node.public()));
+        let request = http_request("POST", &format!("{}/genesys/2/chat/support{path}", node.public()));
         request.header("content-type", "application/x-www-form-urlencoded").text(form).send().await.good()
     };
     let chat = post("", "nickname=Ada".to_owned()).await;

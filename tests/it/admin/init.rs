@@ -7,7 +7,7 @@ use std::process::{Output, Stdio};
 use holdfast::node::addresses;
 use serde_json::json;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{holdfast, run};
 use crate::support::wait::until;
 
@@ -48,9 +48,11 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
     .await;
 
     let credentials = json!({ "agent": arguments[2], "password": PASSWORD });
-    let signed_in = ask("POST", &format!("{}/v1/sign-in", node.staff)).json(&credentials).send().await.good();
+    let signed_in =
+        http_request("POST", &format!("{}/v1/sign-in", node.staff)).json(&credentials).send().await.good();
     let staff = |method, path: &str| {
-        ask(method, &format!("{}{path}", node.staff)).bearer(signed_in["token"].as_str().expect("a token"))
+        http_request(method, &format!("{}{path}", node.staff))
+            .bearer(signed_in["token"].as_str().expect("a token"))
     };
     assert_eq!(
         staff("GET", "/v1/admin/config").send().await.good()["level"],
@@ -61,7 +63,7 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
         { "section": "service", "name": "help", "create": true, "set": { "unit": "main", "queue": "help" } },
     ] });
     staff("POST", "/v1/admin/config/changes").header("If-Match", "1").json(&edits).send().await.good();
-    ask("GET", &format!("{}/v1/services/help", node.public)).send().await.good();
+    http_request("GET", &format!("{}/v1/services/help", node.public)).send().await.good();
 
     let mut export = holdfast();
     export.args(["export", "--key-file", "admin.key", "--ops", &node.ops]).current_dir(&directory);

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::support::{PASSWORD_HASH, account, admin, audit_entries, start};
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::provider::{CLIENT, Provider, REDIRECT};
 use crate::support::{Agent, Node};
 
@@ -13,7 +13,7 @@ const NEW: &str = "grüne Äpfel 7";
 
 async fn sign_in(node: &Node, (agent, device): (&str, &str), password: &str) -> Answer {
     let body = json!({"agent": agent, "password": password, "device": device});
-    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
+    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
 }
 
 fn agent(node: &Node, signed_in: &Answer) -> Agent {
@@ -21,11 +21,11 @@ fn agent(node: &Node, signed_in: &Answer) -> Agent {
 }
 
 async fn change(who: &Agent, current: &str, new: &str) -> Answer {
-    who.ask("POST", "/v1/agents/me/password").json(&json!({"current": current, "new": new})).send().await
+    who.request("POST", "/v1/agents/me/password").json(&json!({"current": current, "new": new})).send().await
 }
 
 async fn status(who: &Agent) -> u16 {
-    who.ask("GET", "/v1/agents/me").send().await.status
+    who.request("GET", "/v1/agents/me").send().await.status
 }
 
 /// Applies the active configuration with one replacement.
@@ -117,17 +117,18 @@ async fn a_temporary_password_permits_only_its_change_and_single_sign_on_users_h
     for (method, path) in
         [("GET", "/v1/agents/me"), ("GET", "/v1/admin/audit"), ("POST", "/v1/agents/me/token")]
     {
-        assert_eq!(tim.ask(method, path).send().await.code(), "password_change_required", "{path}");
+        assert_eq!(tim.request(method, path).send().await.code(), "password_change_required", "{path}");
     }
     assert!(tim.socket().await.is_none());
     for path in ["/v1/config", "/v1/admin/audit"] {
-        let status = ask("GET", &format!("{}{path}", node.ops())).bearer(&tim.token).send().await.status;
+        let status =
+            http_request("GET", &format!("{}{path}", node.ops())).bearer(&tim.token).send().await.status;
         assert!(matches!(status, 401 | 403), "{path}: {status}");
     }
 
     let changed = change(&tim, &password, NEW).await;
     assert_eq!(changed.good().get("must_change_password"), None);
-    agent(&node, &changed).ask("GET", "/v1/admin/audit").send().await.good();
+    agent(&node, &changed).request("GET", "/v1/admin/audit").send().await.good();
     assert_eq!(sign_in(&node, ("tim", "test"), &password).await.status, 401);
     assert_eq!(sign_in(&node, ("tim", "test"), NEW).await.good().get("must_change_password"), None);
 
@@ -137,7 +138,8 @@ async fn a_temporary_password_permits_only_its_change_and_single_sign_on_users_h
         &json!({"email": "lea@example.com", "groups": ["staff"]}),
     );
     let body = json!({"code": code, "verifier": "verifier", "nonce": "nonce", "redirect": REDIRECT});
-    let lea = agent(&node, &ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await);
+    let lea =
+        agent(&node, &http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await);
     assert_eq!(change(&lea, "anything", NEW).await.code(), "no_password");
 
     // Guesses of the current password are limited like sign-ins.

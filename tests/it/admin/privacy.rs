@@ -38,7 +38,7 @@ pub async fn open_chat(node: &Node, service: &str, name: &str) -> (Customer, Str
 /// A stopped conversation and its contact.
 pub async fn chat(node: &Node, service: &str, name: &str) -> (String, String) {
     let (customer, contact) = open_chat(node, service, name).await;
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     let path = format!("/v1/sessions/{}", customer.session);
     until("the stop", || async { (get(&key(node), &path).await["state"] == "stopped").then_some(()) }).await;
     (customer.session, contact)
@@ -92,7 +92,7 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
 
     let elsewhere = Agent::sign_in(&node, "ada").await;
     let hold = json!({"session": held, "reference": "LIT-1"});
-    let hold = elsewhere.ask("POST", "/v1/admin/holds").json(&hold).send().await.good();
+    let hold = elsewhere.request("POST", "/v1/admin/holds").json(&hold).send().await.good();
     assert_eq!((&hold["hold"]["placed_by"], &hold["already_erasing"]), (&json!("agent:ada"), &json!([])));
     let request = erase(&node, json!({"contact_id": contact})).await;
     let partial = reaches(&node, &request, "partial").await;

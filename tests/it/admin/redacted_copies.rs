@@ -130,7 +130,7 @@ async fn every_kind_of_typed_text_can_be_redacted() {
         let customer = Customer::create_with(&node, &body).await;
         let session = &customer.session;
         post(&sue, session, "pull", json!({})).await.good();
-        let write = async |path: &str, body: Value| customer.ask("POST", path).json(&body).send().await;
+        let write = async |path: &str, body: Value| customer.request("POST", path).json(&body).send().await;
         let written = [
             post(
                 &sue,
@@ -142,7 +142,7 @@ async fn every_kind_of_typed_text_can_be_redacted() {
             write("/notices", json!({"kind": "url", "url": "https://a.example/canary4"})).await,
             write("/notices", json!({"kind": "custom", "name": "canary5", "data": "canary6"})).await,
             write("/data", json!({"set": {"customer.a": "canary7", "customer.b": "canary8"}})).await,
-            customer.ask("POST", "/files?name=canary9.txt").text("text").send().await,
+            customer.request("POST", "/files?name=canary9.txt").text("text").send().await,
         ];
         let seqs = written.map(|answer| answer.good()["seq"].clone());
         if is_archived {
@@ -199,7 +199,7 @@ async fn a_redacted_name_and_address_leave_the_profile_the_thread_and_the_resume
             .await;
     assert!(profile(&node, &first.session).await.contains("canary@example.com"));
     archive(&node, &first.session).await;
-    let reopened = first.ask("POST", "/reopen").send().await.good();
+    let reopened = first.request("POST", "/reopen").send().await.good();
     let second = reopened["session"].as_str().expect("a session");
     profile(&node, second).await;
     assert!(everything(&node, second).await.contains(r#""address":"canary@example.com""#));
@@ -232,7 +232,7 @@ async fn a_redacted_address_stays_in_the_profile_if_another_conversation_supplie
 
 /// Writes to the customer of a closed conversation, and returns the new one.
 async fn continued(agent: &Agent, path: &str) -> String {
-    let started = agent.ask("POST", path).json(&json!({"text": "It is done"})).send().await.good();
+    let started = agent.request("POST", path).json(&json!({"text": "It is done"})).send().await.good();
     started["session"].as_str().expect("a session").to_owned()
 }
 
@@ -280,8 +280,8 @@ async fn an_inherited_value_is_redacted_in_another_unit_with_other_masks() {
     let sue = Agent::sign_in(&node, "sue").await;
     let second = continued(&agent, &format!("/v1/follow-ups/{first}/reply")).await;
     let path = format!("/v1/sessions/{second}/events");
-    let before = agent.ask("GET", &path).send().await.good().to_string();
+    let before = agent.request("GET", &path).send().await.good().to_string();
     assert!(before.contains("canary") && !before.contains("bob@example.org"), "{before}");
     redact(&sue, &first, &json!(1), json!({"field": "data.customer.question"})).await.good();
-    assert!(!agent.ask("GET", &path).send().await.good().to_string().contains("canary"));
+    assert!(!agent.request("GET", &path).send().await.good().to_string().contains("canary"));
 }

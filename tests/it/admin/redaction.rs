@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::support::{account, admin, audit_entries, start};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -25,7 +25,7 @@ service = { "Customer Support" = "support" }
 const CANARY: &str = "canary";
 
 pub(super) async fn post(caller: &Agent, session: &str, below: &str, body: Value) -> Answer {
-    caller.ask("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send().await
+    caller.request("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send().await
 }
 
 pub(super) async fn redact(caller: &Agent, session: &str, seq: &Value, body: Value) -> Answer {
@@ -45,7 +45,8 @@ async fn expect_everywhere(node: &Node, customer: &Customer, absent: &str, shown
         format!("/v1/records/{session}/transcript"),
         format!("/v1/records/{session}/transcript?format=xml"),
     ];
-    let reads = ["/events", "/transcript", "/transcript?format=xml"].map(|below| customer.ask("GET", below));
+    let reads =
+        ["/events", "/transcript", "/transcript?format=xml"].map(|below| customer.request("GET", below));
     for read in reads.into_iter().chain(staff.map(|path| admin(node, "GET", &path))) {
         let text = read.send().await.text;
         assert!(text.contains(shown) && !text.contains(absent), "{text}");
@@ -140,7 +141,11 @@ async fn rejections(node: &Node, sue: &Agent, session: &str, seq: &Value) {
 async fn gms_history(node: &Node, sue: &Agent) {
     let post = async |url: String, fields: &[(&str, &str)]| {
         let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
-        ask("POST", &url).header("content-type", "application/x-www-form-urlencoded").text(form).send().await
+        http_request("POST", &url)
+            .header("content-type", "application/x-www-form-urlencoded")
+            .text(form)
+            .send()
+            .await
     };
     let base = format!("{}/genesys/2/chat/support", node.public());
     let chat = post(base.clone(), &[("nickname", "Ada")]).await.good();
@@ -182,7 +187,7 @@ async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() 
     let key = Agent::with_token(&node, KEY);
     post(&key, session, "close", json!({})).await.good();
     until("the record", || async {
-        let record = key.ask("GET", &format!("/v1/records/{session}")).send().await.json();
+        let record = key.request("GET", &format!("/v1/records/{session}")).send().await.json();
         (record["state"] == "closed").then_some(())
     })
     .await;

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::support::{account, admin, audit_entries, start};
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::{Agent, Node};
 
 const CRM_KEY: &str = "hk_of_the_crm";
@@ -32,12 +32,12 @@ async fn delete(node: &Node, section: &str, name: &str) {
 }
 
 pub(super) async fn signs_in(node: &Node, agent: &str) -> bool {
-    let request = ask("POST", &format!("{}/v1/sign-in", node.staff()));
+    let request = http_request("POST", &format!("{}/v1/sign-in", node.staff()));
     request.json(&json!({"agent": agent, "password": PASSWORD})).send().await.status == 200
 }
 
 async fn crm_key_works(node: &Node) -> bool {
-    Agent::with_token(node, CRM_KEY).ask("GET", "/v1/records").send().await.status == 200
+    Agent::with_token(node, CRM_KEY).request("GET", "/v1/records").send().await.status == 200
 }
 
 async fn text(node: &Node) -> String {
@@ -91,7 +91,10 @@ async fn no_rollback_revives_a_key_an_account_or_a_role() {
     post(&node, "rollback", json!({"version": 1})).await.good();
     assert!(!text(&node).await.contains("Annie"));
     assert!(!crm_key_works(&node).await && !signs_in(&node, "ben").await && !signs_in(&node, "ann").await);
-    assert_eq!(Agent::sign_in(&node, "eva").await.ask("GET", "/v1/admin/config").send().await.status, 403);
+    assert_eq!(
+        Agent::sign_in(&node, "eva").await.request("GET", "/v1/admin/config").send().await.status,
+        403
+    );
 }
 
 #[tokio::test]
@@ -129,8 +132,9 @@ async fn a_link_stays_invalid_when_its_account_is_enabled_again() {
     let (start, key) = link["url"].as_str().unwrap().split_once("&key=").unwrap();
     let expires: u64 = start.split_once("expires=").unwrap().1.parse().unwrap();
     let link = json!({"account": "ben", "expires": expires, "key": key});
-    let status =
-        async || ask("POST", &format!("{}/v1/sign-in/link", node.staff())).json(&link).send().await.status;
+    let status = async || {
+        http_request("POST", &format!("{}/v1/sign-in/link", node.staff())).json(&link).send().await.status
+    };
     assert_eq!(status().await, 200);
     for disabled in [true, false] {
         set(&node, "agent", "ben", json!({"disabled": disabled})).await.good();

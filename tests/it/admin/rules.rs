@@ -35,7 +35,7 @@ async fn a_rule_acts_once_for_staff_only_and_a_backtest_counts_saved_and_unsaved
     let node = start(RULES).await;
     let refund = chat(&node, "A refund, please").await;
     let other = chat(&node, "Where is my invoice?").await;
-    other.ask("POST", "/close").json(&json!({})).send().await.good();
+    other.request("POST", "/close").json(&json!({})).send().await.good();
 
     let path = format!("/v1/sessions/{}/events", refund.session);
     let events = admin(&node, "GET", &path).send().await.good();
@@ -46,7 +46,7 @@ async fn a_rule_acts_once_for_staff_only_and_a_backtest_counts_saved_and_unsaved
         .filter(|it| it["type"] == "rule_applied")
         .collect();
     assert!(applied.len() == 1 && applied[0]["title"] == "Tag refunds", "{events}");
-    assert!(!refund.ask("GET", "/events").send().await.good().to_string().contains("rule_applied"));
+    assert!(!refund.request("GET", "/events").send().await.good().to_string().contains("rule_applied"));
 
     let set = json!({"when": "message", "words": ["invoice"], "add_tags": ["invoice"], "order": 1});
     let tag = json!({"section": "tag", "name": "invoice", "create": true});

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::support::http::Ask;
+use crate::support::http::HttpRequest;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::{Agent, Node};
 
@@ -18,8 +18,8 @@ pub async fn start(more: &str) -> Node {
 }
 
 /// A request to the staff listener with the tests' key, which has the roles supervisor and admin.
-pub fn admin(node: &Node, method: &str, path: &str) -> Ask {
-    Agent::with_token(node, KEY).ask(method, path)
+pub fn admin(node: &Node, method: &str, path: &str) -> HttpRequest {
+    Agent::with_token(node, KEY).request(method, path)
 }
 
 /// The TOML of an agent with one role and the tests' password.

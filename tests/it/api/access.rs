@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Stream, ask};
+use crate::support::http::{Stream, http_request};
 use crate::support::node::{self, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket, copy_directory};
@@ -29,7 +29,7 @@ async fn apply(node: &Node, text: String) {
 }
 
 async fn status(agent: &Agent) -> u16 {
-    agent.ask("GET", "/v1/records").send().await.status
+    agent.request("GET", "/v1/records").send().await.status
 }
 
 /// Everything that one reader has open on one conversation.
@@ -44,17 +44,20 @@ impl Reading {
     #[expect(clippy::disallowed_methods, reason = "the poll must stay open while the test continues")]
     async fn open(node: &Node, reader: &Agent, customer: &Customer, file: &Value) -> Self {
         let path = format!("/v1/sessions/{}", customer.session);
-        let next = reader.ask("GET", &format!("{path}/events")).send().await.good()["next"].clone();
-        let poll = tokio::spawn(reader.ask("GET", &format!("{path}/events?from={next}&wait=60")).send());
-        let mut sse =
-            reader.ask("GET", &format!("{path}/events")).header("accept", "text/event-stream").open().await;
+        let next = reader.request("GET", &format!("{path}/events")).send().await.good()["next"].clone();
+        let poll = tokio::spawn(reader.request("GET", &format!("{path}/events?from={next}&wait=60")).send());
+        let mut sse = reader
+            .request("GET", &format!("{path}/events"))
+            .header("accept", "text/event-stream")
+            .open()
+            .await;
         sse.part().await;
         let mut socket = reader.socket().await.expect("a socket");
         assert!(socket.send(&json!({"op": "watch", "session": customer.session, "from": 0})).await);
         socket.find(|frame| (frame["event"]["kind"] == "file").then_some(())).await;
-        let link = reader.ask("GET", &format!("{path}/files/{file}")).send().await.good();
+        let link = reader.request("GET", &format!("{path}/files/{file}")).send().await.good();
         let link = format!("{}{}", node.staff(), link["url"].as_str().expect("a path"));
-        assert_eq!(ask("GET", &link).raw().await.0, 200);
+        assert_eq!(http_request("GET", &link).raw().await.0, 200);
         Self { sse, socket, link, poll }
     }
 
@@ -66,7 +69,7 @@ impl Reading {
         }
         assert_eq!(self.socket.end().await, close_code);
         assert_eq!(self.poll.await.expect("answered").status, poll_status);
-        assert_eq!(ask("GET", &self.link).send().await.code(), "link_over");
+        assert_eq!(http_request("GET", &self.link).send().await.code(), "link_over");
     }
 }
 
@@ -75,7 +78,7 @@ async fn conversation(node: &Node) -> (Customer, Value) {
     let customer = Customer::create(node, "support").await;
     ann.accept(&mut ann.ready().await, &customer.session).await;
     let photo = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR and so on".to_vec();
-    let sent = customer.ask("POST", "/files?id=p1&name=a.png").text_body(photo).send().await.good();
+    let sent = customer.request("POST", "/files?id=p1&name=a.png").text_body(photo).send().await.good();
     (customer, sent["seq"].clone())
 }
 
@@ -85,7 +88,7 @@ async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() 
     let (customer, file) = conversation(&node).await;
     let sam = Agent::sign_in(&node, "sam").await;
     let reading = Reading::open(&node, &sam, &customer, &file).await;
-    assert_eq!(sam.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(sam.request("POST", "/v1/sign-out").send().await.status, 204);
     reading.ends(("token_expired", 4001, 401)).await;
 
     let sam = Agent::sign_in(&node, "sam").await;
@@ -118,7 +121,7 @@ async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_so
             ("close", "close", json!({})),
         ] {
             let path = format!("/v1/sessions/{}/{route}", customer.session);
-            assert_eq!(admin.ask("POST", &path).json(&body).send().await.code(), "not_allowed", "{op}");
+            assert_eq!(admin.request("POST", &path).json(&body).send().await.code(), "not_allowed", "{op}");
             (body["op"], body["id"], body["session"]) = (json!(op), json!(op), json!(customer.session));
             assert!(socket.send(&body).await);
             let id = format!("\"{op}\"");
@@ -137,16 +140,16 @@ async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring()
     let sue = Agent::sign_in(&node, "sue").await;
     let path = format!("/v1/sessions/{}", customer.session);
     let join = json!({"as": "supervisor", "audience": "supervisors"});
-    sam.ask("POST", &format!("{path}/join")).json(&join).send().await.good();
+    sam.request("POST", &format!("{path}/join")).json(&join).send().await.good();
     let reading = Reading::open(&node, &sam, &customer, &file).await;
     apply(&node, center(Some("roles = [\"agent\"]\nunits = [\"demo\"]"))).await;
     reading.ends(("\"resume\":true", 4000, 403)).await;
     until("the supervisor to leave", || async {
-        let shown = sue.ask("GET", &path).send().await.good();
+        let shown = sue.request("GET", &path).send().await.good();
         (!shown["parties"].to_string().contains("Sam")).then_some(())
     })
     .await;
-    assert_eq!(sam.ask("GET", &format!("{path}/transcript")).send().await.status, 403);
+    assert_eq!(sam.request("GET", &format!("{path}/transcript")).send().await.status, 403);
 }
 
 #[tokio::test]
@@ -155,11 +158,12 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
     let first = Agent::sign_in(&node, "sue").await;
     let second = Agent::sign_in(&node, "sue").await;
     let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "laptop"});
-    let laptop = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+    let laptop =
+        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
     let laptop = Agent::with_token(&node, laptop["token"].as_str().expect("a token"));
     let config = format!("{}/v1/config", node.ops());
-    assert_eq!(ask("GET", &config).bearer(&first.token).send().await.status, 200);
-    assert_eq!(second.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(http_request("GET", &config).bearer(&first.token).send().await.status, 200);
+    assert_eq!(second.request("POST", "/v1/sign-out").send().await.status, 204);
     let third = Agent::sign_in(&node, "sue").await;
     for restart in [false, true] {
         if restart {
@@ -168,8 +172,8 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
         }
         for revoked in [&first, &second] {
             assert_eq!(status(revoked).await, 401);
-            assert_eq!(revoked.ask("POST", "/v1/agents/me/token").send().await.status, 401);
-            assert_eq!(ask("GET", &config).bearer(&revoked.token).send().await.status, 401);
+            assert_eq!(revoked.request("POST", "/v1/agents/me/token").send().await.status, 401);
+            assert_eq!(http_request("GET", &config).bearer(&revoked.token).send().await.status, 401);
             assert!(revoked.socket().await.is_none());
         }
         assert_eq!((status(&third).await, status(&laptop).await), (200, 200));
@@ -196,7 +200,7 @@ async fn an_agent_who_is_offline_can_sign_out() {
     std::fs::remove_dir_all(&log).expect("removed");
     std::fs::rename(&log_copy, &log).expect("restored");
     node.start_again().await;
-    assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(ann.request("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(status(&ann).await, 401);
 }
 
@@ -218,7 +222,7 @@ async fn a_write_whose_body_arrives_after_the_sign_out_is_rejected() {
     let mut line = [0; 25];
     stream.read_exact(&mut line).await.expect("the request is admitted");
     assert_eq!(&line, b"HTTP/1.1 100 Continue\r\n\r\n");
-    assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(ann.request("POST", "/v1/sign-out").send().await.status, 204);
     // The node may have closed the connection already.
     let _ = stream.write_all(body.as_bytes()).await;
     stream.read_exact(&mut line).await.expect("a response");
@@ -231,21 +235,21 @@ async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_one
     let ann = Agent::sign_in(&node, "ann").await;
     let body = json!({"service": "support", "nick": "Cora", "contact": {"email": "cora@example.com"}});
     let earlier = Customer::create_with(&node, &body).await;
-    earlier.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
+    earlier.request("POST", "/close").json(&json!({"id": "end"})).send().await.good();
     let statuses = async |through: &str| {
         let mut all = Vec::new();
         let record = format!("/v1/records/{}", earlier.session);
         for path in ["/v1/records", &record, &format!("{record}/transcript")] {
-            all.push(ann.ask("GET", &format!("{path}?through={through}")).send().await.status);
+            all.push(ann.request("GET", &format!("{path}?through={through}")).send().await.status);
         }
         all
     };
     let transfer = async |session: &str| {
         let path = format!("/v1/sessions/{session}/transfer");
-        ann.ask("POST", &path).json(&json!({"queue": "sales"})).send().await.good();
+        ann.request("POST", &path).json(&json!({"queue": "sales"})).send().await.good();
     };
     let mut desk = ann.ready().await;
-    let own = ann.ask("POST", "/v1/sessions").json(&body).send().await.good();
+    let own = ann.request("POST", "/v1/sessions").json(&body).send().await.good();
     let own = own["session"].as_str().expect("a session");
     assert_eq!(statuses(own).await, [403; 3], "created by the agent");
     transfer(own).await;
@@ -255,7 +259,7 @@ async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_one
     let routed = Customer::create_with(&node, &body).await;
     ann.accept(&mut desk, &routed.session).await;
     assert_eq!(statuses(&routed.session).await, [200; 3]);
-    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
     transfer(&routed.session).await;
     assert_eq!(statuses(&routed.session).await, [403; 3], "transferred");
 }
@@ -265,10 +269,11 @@ async fn empty_or_oversized_credentials_are_incorrect_ones() {
     let node = Node::start().await;
     let url = format!("{}/v1/sign-in", node.staff());
     for (agent, password) in [("ann", ""), ("", "holdfast-demo"), ("", ""), ("ann", &"x".repeat(5_000))] {
-        let answer = ask("POST", &url).json(&json!({"agent": agent, "password": password})).send().await;
+        let answer =
+            http_request("POST", &url).json(&json!({"agent": agent, "password": password})).send().await;
         assert_eq!((answer.status, answer.code().as_str()), (401, "sign_in_failed"));
     }
-    assert_eq!(ask("POST", &url).json(&json!({"agent": "ann"})).send().await.status, 422);
+    assert_eq!(http_request("POST", &url).json(&json!({"agent": "ann"})).send().await.status, 422);
 }
 
 #[tokio::test]

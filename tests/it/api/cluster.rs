@@ -4,7 +4,7 @@ use axum::routing::get;
 use axum::{Json, Router};
 use serde_json::json;
 
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::{Agent, Node};
 
 const CHANGES: [&str; 4] = ["promote", "drain", "undrain", "remove"];
@@ -56,22 +56,26 @@ async fn the_cluster_routes_require_an_admin() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let status = format!("{}/cluster.json", node.ops());
-    assert_eq!(ask("GET", &status).send().await.status, 401);
-    assert_eq!(ask("GET", &status).bearer(&ann.token).send().await.status, 403);
+    assert_eq!(http_request("GET", &status).send().await.status, 401);
+    assert_eq!(http_request("GET", &status).bearer(&ann.token).send().await.status, 403);
     for change in CHANGES {
         let url = format!("{}/cluster/{change}", node.ops());
         let body = "{\"node\":\"n1\"}";
-        assert_eq!(ask("POST", &url).text(body).send().await.status, 401);
-        assert_eq!(ask("POST", &url).bearer(&ann.token).text(body).send().await.status, 403);
+        assert_eq!(http_request("POST", &url).text(body).send().await.status, 401);
+        assert_eq!(http_request("POST", &url).bearer(&ann.token).text(body).send().await.status, 403);
     }
 }
 
 #[tokio::test]
 async fn the_cluster_page_and_its_assets_need_no_authentication() {
     let node = Node::start().await;
-    let page = ask("GET", &format!("{}/cluster", node.ops())).send().await;
+    let page = http_request("GET", &format!("{}/cluster", node.ops())).send().await;
     assert_eq!((page.status, page.kind.as_str()), (200, "text/html; charset=utf-8"));
     for asset in ["cluster.js", "cluster.css", "style.css"] {
-        assert_eq!(ask("GET", &format!("{}/assets/{asset}", node.ops())).send().await.status, 200, "{asset}");
+        assert_eq!(
+            http_request("GET", &format!("{}/assets/{asset}", node.ops())).send().await.status,
+            200,
+            "{asset}"
+        );
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::{Agent, Customer, Node};
 
@@ -19,11 +19,11 @@ async fn a_list_can_be_answered_after_a_kill() {
         {"id": "a", "title": "Today", "text": "until 18:00"}, {"id": "b", "title": "Tomorrow"}]});
     let path = format!("/v1/sessions/{session}/messages");
     let without_text = json!({"id": "q0", "content": list});
-    let refused = ann.ask("POST", &path).json(&without_text).send().await;
+    let refused = ann.request("POST", &path).json(&without_text).send().await;
     assert_eq!((refused.status, refused.text.contains("text")), (422, true), "{}", refused.text);
     let question = json!({"id": "q1", "text": "Which delivery?\n1 Today\n2 Tomorrow", "content": list});
-    let asked = ann.ask("POST", &path).json(&question).send().await.good();
-    let again = ann.ask("POST", &path).json(&question).send().await.good();
+    let asked = ann.request("POST", &path).json(&question).send().await.good();
+    let again = ann.request("POST", &path).json(&question).send().await.good();
     assert_eq!((&again["seq"], &again["repeated"]), (&asked["seq"], &json!(true)));
     let mut page = customer.socket(0).await.expect("a socket");
     assert_eq!(page.message("Which delivery?\n1 Today\n2 Tomorrow").await["content"], list);
@@ -40,10 +40,10 @@ async fn a_list_can_be_answered_after_a_kill() {
     page.ack("c2").await;
     assert_eq!(desk.message("Today").await["answer"], json!({"to": asked["seq"], "picked": ["a"]}));
 
-    let xml = customer.ask("GET", "/transcript?format=xml").send().await.text;
+    let xml = customer.request("GET", "/transcript?format=xml").send().await.text;
     assert!(xml.contains("<item key=\"answer\" type=\"string\">{&quot;to&quot;:"), "{xml}");
     for listener in [node.public(), node.staff()] {
-        let schema = ask("GET", &format!("{listener}/content.schema.json")).send().await.good();
+        let schema = http_request("GET", &format!("{listener}/content.schema.json")).send().await.good();
         let content = &schema["$defs"]["Content"];
         assert_eq!(
             (&schema["$ref"], &content["required"]),
@@ -63,12 +63,12 @@ async fn a_form_with_too_many_fields_is_rejected_with_its_limit() {
     for (fields, limit) in [(51, 50), (10_000, 256 * 1024)] {
         let items: Vec<_> = (0..fields).map(|at| json!({"id": format!("f{at}"), "title": "Name"})).collect();
         let form = json!({"text": "Please fill in", "content": {"type": "form", "items": items}});
-        let refused = ask("POST", &url).bearer(KEY).json(&form).send().await;
+        let refused = http_request("POST", &url).bearer(KEY).json(&form).send().await;
         assert_eq!((refused.status, &refused.json()["limit"]), (413, &json!(limit)), "{}", refused.text);
     }
     let values: serde_json::Map<_, _> = (0..10_000).map(|at| (format!("f{at}"), json!("x"))).collect();
     let answer = json!({"text": "Please fill in", "answer": {"to": 1, "values": values}});
-    let refused = customer.ask("POST", "/messages").json(&answer).send().await;
+    let refused = customer.request("POST", "/messages").json(&answer).send().await;
     assert_eq!((refused.status, &refused.json()["field"]), (413, &json!("answer")), "{}", refused.text);
     assert!(customer.events().await.iter().all(|event| event["text"] != "Please fill in"));
 }

@@ -26,7 +26,7 @@ async fn the_customer_is_notified_and_requeued_when_the_agent_signs_out() {
     let mut socket = ann.ready().await;
     ann.accept(&mut socket, &customer.session).await;
     let mut next = ben.ready().await;
-    assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(ann.request("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(socket.end().await, 4001);
     tokio::time::timeout(SOON, ben.accept(&mut next, &customer.session))
         .await
@@ -48,7 +48,7 @@ async fn an_applied_configuration_reaches_a_signed_in_agent() {
     apply(&node, |text| text.replace("capacity = ", "capacity = 1")).await;
     let is_new = |frame: &Value| frame["agent"]["capacity"].as_u64().filter(|capacity| *capacity >= 10);
     let capacity = tokio::time::timeout(SOON, socket.find(is_new)).await.expect("expected the new capacity");
-    assert_eq!(ann.ask("GET", "/v1/agents/me").send().await.good()["capacity"], json!(capacity));
+    assert_eq!(ann.request("GET", "/v1/agents/me").send().await.good()["capacity"], json!(capacity));
     let customer = Customer::create(&node, "support").await;
     ann.accept(&mut socket, &customer.session).await;
     apply(&node, |text| text.replace("[agent.ann]", "[agent.anna]")).await;

@@ -5,7 +5,7 @@ use holdfast::store::rows::{Rows as _, Table};
 use serde_json::json;
 
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -34,13 +34,14 @@ async fn start() -> Node {
 async fn a_closed_session_reports_that_its_survey_is_open() {
     let node = start().await;
     let customer = Customer::create(&node, "shop").await;
-    let session = customer.ask("GET", "").send().await.good();
+    let session = customer.request("GET", "").send().await.good();
     assert_eq!((&session["state"], &session["asks"]), (&json!("offline"), &json!(true)), "{session}");
     customer.send("answer", "no!").await.good();
     assert_eq!(texts(&customer.events().await).last().map(String::as_str), Some("You said No."));
-    assert_eq!(customer.ask("GET", "").send().await.good().get("asks"), None);
+    assert_eq!(customer.request("GET", "").send().await.good().get("asks"), None);
 
-    let service = ask("GET", &format!("{}/v1/services/shop?language=de-CH", node.public())).send().await;
+    let service =
+        http_request("GET", &format!("{}/v1/services/shop?language=de-CH", node.public())).send().await;
     assert_eq!(service.good()["greeting"], "Willkommen");
 }
 
@@ -48,7 +49,7 @@ async fn a_closed_session_reports_that_its_survey_is_open() {
 async fn a_flow_template_that_fails_is_logged_and_counted() {
     let node = start().await;
     Customer::create_with(&node, &json!({"service": "shop", "data": {"customer.count": "private"}})).await;
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(metrics.contains("holdfast_template_failures_total{source=\"flow\"} 1"), "{metrics}");
     until("the log line", || async { node.log().contains("flow.shop.broken").then_some(()) }).await;
     assert!(!node.log().contains("private"));

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
 use crate::support::customer::texts;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -15,7 +15,7 @@ async fn pasted_text_is_normalized_and_its_retry_is_a_duplicate() {
     let first = json!({"service": " Support", "nick": "Zoë\r\n", "text": "one\u{2028}two", "contact": {"street": "a\u{b}b"}});
     let create = |body: &Value| {
         let url = format!("{}/v1/sessions", node.public());
-        ask("POST", &url)
+        http_request("POST", &url)
             .header("idempotency-key", "a key of 16 random bytes".replace(' ', "-").as_str())
             .json(body)
             .send()
@@ -44,7 +44,7 @@ async fn pasted_text_is_normalized_and_its_retry_is_a_duplicate() {
         ("malformed_field", Some("The message is empty."))
     );
     let url =
-        customer.ask("POST", "/notices").json(&json!({"kind": "url", "url": " Https://example.org/a\n"}));
+        customer.request("POST", "/notices").json(&json!({"kind": "url", "url": " Https://example.org/a\n"}));
     url.send().await.good();
     assert!(format!("{:?}", customer.events().await).contains("\"https://example.org/a\""));
 }
@@ -54,7 +54,7 @@ async fn agent_and_queue_names_are_normalized_and_typos_get_suggestions() {
     let node = Node::start().await;
     let sign_in = async |agent: &str| {
         let body = json!({"agent": agent, "password": PASSWORD, "device": "phone\n"});
-        ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
+        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
     };
     for typed in ["Ben", " ben", "BEN\u{a0}", "ｂｅｎ"] {
         let signed = sign_in(typed).await.good();
@@ -68,7 +68,7 @@ async fn agent_and_queue_names_are_normalized_and_typos_get_suggestions() {
     ann.accept(&mut desk, &customer.session).await;
     let transfer = async |body: Value| {
         let path = format!("/v1/sessions/{}/transfer", customer.session);
-        ann.ask("POST", &path).json(&body).send().await
+        ann.request("POST", &path).json(&body).send().await
     };
     let refused = transfer(json!({"id": "t1", "queue": "salse"})).await;
     assert_eq!(refused.code(), "no_target");
@@ -79,7 +79,7 @@ async fn agent_and_queue_names_are_normalized_and_typos_get_suggestions() {
 }
 
 async fn records(node: &Node, query: &str) -> Answer {
-    ask("GET", &format!("{}/v1/records?{query}", node.staff())).bearer(KEY).send().await
+    http_request("GET", &format!("{}/v1/records?{query}", node.staff())).bearer(KEY).send().await
 }
 
 fn count(answer: &Answer) -> usize {
@@ -140,7 +140,9 @@ async fn a_csv_list_is_complete_unless_it_has_a_limit() {
         Customer::create_with(&node, &json!({"service": "support", "contact": contact})).await;
     }
     until("all records", || async { (count(&records(&node, "limit=9").await) == 3).then_some(()) }).await;
-    let url = |query: &str| ask("GET", &format!("{}/v1/records?format=csv{query}", node.staff())).bearer(KEY);
+    let url = |query: &str| {
+        http_request("GET", &format!("{}/v1/records?format=csv{query}", node.staff())).bearer(KEY)
+    };
     let mut whole = url("&bom=true").open().await;
     assert!(whole.part().await.starts_with("\u{feff}".as_bytes()), "spreadsheets need the byte order mark");
     assert_eq!(url("").send().await.text.lines().count(), 4);
@@ -153,8 +155,12 @@ async fn a_csv_list_is_complete_unless_it_has_a_limit() {
 async fn only_the_first_client_can_use_an_invitation() {
     let mut node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
-    let created =
-        ask("POST", &url).bearer(KEY).json(&json!({"service": "support", "nick": "Kim"})).send().await.good();
+    let created = http_request("POST", &url)
+        .bearer(KEY)
+        .json(&json!({"service": "support", "nick": "Kim"}))
+        .send()
+        .await
+        .good();
     let session = created["session"].as_str().expect("a session").to_owned();
     let join = async |node: &Node, key: Option<&str>, nick: Option<&str>| {
         let url = format!("{}/v1/sessions/{session}/join", node.public());
@@ -162,9 +168,9 @@ async fn only_the_first_client_can_use_an_invitation() {
         if let Some(nick) = nick {
             body["nick"] = json!(nick);
         }
-        let ask = ask("POST", &url).json(&body);
-        let ask = if let Some(key) = key { ask.header("idempotency-key", key) } else { ask };
-        ask.send().await
+        let request = http_request("POST", &url).json(&body);
+        let request = if let Some(key) = key { request.header("idempotency-key", key) } else { request };
+        request.send().await
     };
     let first = join(&node, Some("browser-of-kim"), None).await.good();
     let again = join(&node, Some("browser-of-kim"), Some("Kimberley")).await.good();

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{self, Plan};
 use crate::support::{Agent, Customer, Node};
 
@@ -27,7 +27,7 @@ fn center() -> String {
 async fn choices_list_only_the_callers_units() {
     let node = Plan::new().center(&center()).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let choices = ann.ask("GET", "/v1/choices").send().await.good();
+    let choices = ann.request("GET", "/v1/choices").send().await.good();
     assert_eq!(choices["units"], json!([{"unit": "demo", "title": "Demo"}]));
     assert_eq!(choices["reasons"], json!(["break", "lunch"]));
     assert_eq!(
@@ -37,13 +37,16 @@ async fn choices_list_only_the_callers_units() {
     assert_eq!(choices["services"][1]["title"], "Help");
     assert_eq!(choices["agents"][0]["nick"], "Ann");
     assert!(!choices.to_string().contains("other"), "{choices}");
-    assert_eq!(ask("GET", &format!("{}/v1/choices", node.staff())).send().await.code(), "token_missing");
+    assert_eq!(
+        http_request("GET", &format!("{}/v1/choices", node.staff())).send().await.code(),
+        "token_missing"
+    );
 }
 
 #[tokio::test]
 async fn a_widget_gets_the_form_and_hours_of_a_service() {
     let node = Plan::new().center(&center()).start().await;
-    let show = |path: &str| ask("GET", &format!("{}/v1/services/{path}", node.public())).send();
+    let show = |path: &str| http_request("GET", &format!("{}/v1/services/{path}", node.public())).send();
     let support = show("support?language=de-AT").await.good();
     let email = json!({"name": "email", "label": "email", "kind": "email", "required": true, "choices": []});
     assert_eq!(
@@ -104,10 +107,10 @@ async fn the_board_shows_every_change_to_a_supervisor_and_only_their_own_rows_to
     let support = row(&queues, "queue", "support").expect("the queue");
     assert_eq!((&support["waiting"], &support["ready"]), (&json!(0), &json!(1)));
 
-    let own = ann.ask("GET", "/v1/board").send().await.good();
+    let own = ann.request("GET", "/v1/board").send().await.good();
     assert_eq!(own["agents"].as_array().map(Vec::len), Some(1));
     assert_eq!(own["open"][0]["session"], json!(customer.session));
-    let other = Agent::sign_in(&node, "ben").await.ask("GET", "/v1/board").send().await.good();
+    let other = Agent::sign_in(&node, "ben").await.request("GET", "/v1/board").send().await.good();
     assert_eq!(
         (&other["open"], &other["waiting"], &other["partial"]),
         (&json!([]), &json!([]), &json!(false))
@@ -158,14 +161,15 @@ async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
     let other = Customer::create_with(&node, &body("x@y")).await;
     let mut files = Vec::new();
     for customer in [&before, &other] {
-        let upload = customer.ask("POST", "/files?id=f1&name=receipt.txt").text_body(b"Paid".to_vec());
+        let upload = customer.request("POST", "/files?id=f1&name=receipt.txt").text_body(b"Paid".to_vec());
         files.push(format!("/v1/sessions/{}/files/{}", customer.session, upload.send().await.good()["seq"]));
     }
     for customer in [&before, &other] {
-        customer.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
+        customer.request("POST", "/close").json(&json!({"id": "end"})).send().await.good();
         // Dismiss the conversation's follow-up. While a follow-up is open, every agent of the unit may read
         // the conversation, so the requests below would not be denied.
-        let dismissed = ben.ask("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
+        let dismissed =
+            ben.request("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
         assert!(dismissed.status < 300, "{}", dismissed.text);
     }
     let mut desk = ann.ready().await;
@@ -173,35 +177,35 @@ async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
     let through = format!("through={}", customer.session);
     ann.accept(&mut desk, &customer.session).await;
     let list = crate::support::wait::until("the earlier conversation", || async {
-        let list = ann.ask("GET", &format!("/v1/records?{through}")).send().await.good();
+        let list = ann.request("GET", &format!("/v1/records?{through}")).send().await.good();
         (list["records"].as_array().map(Vec::len) == Some(1)).then_some(list)
     });
     assert_eq!(list.await["records"][0]["session"], json!(before.session));
     let path = |session: &str| format!("/v1/records/{session}/transcript?{through}");
-    let transcript = ann.ask("GET", &path(&before.session)).send().await.good();
+    let transcript = ann.request("GET", &path(&before.session)).send().await.good();
     assert!(transcript.to_string().contains("Hello"));
-    assert_eq!(ann.ask("GET", &path(&other.session)).send().await.status, 404);
+    assert_eq!(ann.request("GET", &path(&other.session)).send().await.status, 404);
     assert_eq!(
-        ann.ask("GET", &format!("/v1/records/{}/transcript", before.session)).send().await.code(),
+        ann.request("GET", &format!("/v1/records/{}/transcript", before.session)).send().await.code(),
         "not_in_session"
     );
     let file = |index: usize| format!("{}?{through}", files[index]);
-    assert_eq!(ann.ask("GET", &file(0)).send().await.good()["name"], "receipt.txt");
-    assert_eq!(ann.ask("GET", &file(1)).send().await.status, 404);
-    assert_eq!(ann.ask("GET", &files[0]).send().await.code(), "not_in_session");
-    assert!(matches!(ben.ask("GET", &file(0)).send().await.status, 403 | 404));
-    assert!(matches!(ben.ask("GET", &path(&before.session)).send().await.status, 403 | 404));
-    assert!(matches!(ben.ask("GET", &format!("/v1/records?{through}")).send().await.status, 403 | 404));
+    assert_eq!(ann.request("GET", &file(0)).send().await.good()["name"], "receipt.txt");
+    assert_eq!(ann.request("GET", &file(1)).send().await.status, 404);
+    assert_eq!(ann.request("GET", &files[0]).send().await.code(), "not_in_session");
+    assert!(matches!(ben.request("GET", &file(0)).send().await.status, 403 | 404));
+    assert!(matches!(ben.request("GET", &path(&before.session)).send().await.status, 403 | 404));
+    assert!(matches!(ben.request("GET", &format!("/v1/records?{through}")).send().await.status, 403 | 404));
 
-    let link = ann.ask("GET", &file(0)).send().await.good();
+    let link = ann.request("GET", &file(0)).send().await.good();
     let url = format!("{}{}", node.staff(), link["url"].as_str().expect("a link"));
     let session = format!("/v1/sessions/{}", customer.session);
-    let invite = || ann.ask("POST", &format!("{session}/invitations")).send();
-    assert_eq!(crate::support::http::ask("GET", &url).send().await.text, "Paid");
+    let invite = || ann.request("POST", &format!("{session}/invitations")).send();
+    assert_eq!(crate::support::http::http_request("GET", &url).send().await.text, "Paid");
     assert_eq!(invite().await.status, 201);
-    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
-    ann.ask("POST", &format!("{session}/transfer")).json(&json!({"queue": "sales"})).send().await.good();
-    assert_eq!(crate::support::http::ask("GET", &url).send().await.code(), "link_over");
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    ann.request("POST", &format!("{session}/transfer")).json(&json!({"queue": "sales"})).send().await.good();
+    assert_eq!(crate::support::http::http_request("GET", &url).send().await.code(), "link_over");
     assert_eq!(invite().await.code(), "not_in_session");
 }
 
@@ -216,7 +220,7 @@ async fn a_client_can_search_for_colleagues_without_loading_the_whole_list() {
     let text = [center(), crowd, account("z", "Zoë", "demo"), account("hidden", "Zoe", "other")].concat();
     let node = Plan::new().center(&text).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
-    let get = async |path: &str| sue.ask("GET", &format!("/v1/{path}")).send().await;
+    let get = async |path: &str| sue.request("GET", &format!("/v1/{path}")).send().await;
     let ids = |page: &Value| -> Vec<String> {
         page["agents"].as_array().unwrap().iter().map(|it| it["agent"].as_str().unwrap().to_owned()).collect()
     };
@@ -227,7 +231,7 @@ async fn a_client_can_search_for_colleagues_without_loading_the_whole_list() {
     }
     let revision = get("choices?agents=none").await.good()["revision"].as_str().unwrap().to_owned();
     let again = format!("/v1/choices?agents=none&unless={revision}");
-    assert_eq!(sue.ask("GET", &again).send().await.status, 204);
+    assert_eq!(sue.request("GET", &again).send().await.status, 204);
 
     assert_eq!(ids(&get("colleagues?q=ZOE&limit=2").await.good()), ["z", "a0"]);
     assert_eq!(ids(&get("colleagues?q=999+aar").await.good()), ["a999"]);
@@ -250,7 +254,7 @@ async fn a_client_can_search_for_colleagues_without_loading_the_whole_list() {
     paged.sort();
     assert_eq!(paged, ids(&get("choices").await.good()));
     assert_eq!(get("choices?agent=none").await.code(), "malformed_query");
-    assert_eq!(Agent::sign_in(&node, "ann").await.ask("GET", &again).send().await.status, 200);
+    assert_eq!(Agent::sign_in(&node, "ann").await.request("GET", &again).send().await.status, 200);
 }
 
 #[tokio::test]
@@ -268,7 +272,7 @@ async fn a_board_subscriber_gets_updates_only_for_the_parts_it_requested() {
     let mut watch = follow(&sue, Value::Null).await;
     let desks = [follow(&sue, json!(["queues"])).await, follow(&ann, json!(["queues", "waiting"])).await];
     let lunch = json!({"state": "not_ready", "reason": "lunch"});
-    ann.ask("POST", "/v1/agents/me/state").json(&lunch).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&lunch).send().await.good();
     watch.find(|frame| row(&frame["board"]["agents"], "reason", "lunch")).await;
     Customer::create(&node, "sales").await;
     for mut desk in desks {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{self, Plan};
 use crate::support::provider::{CLIENT, Provider, REDIRECT};
 use crate::support::{Agent, Customer, Node};
@@ -23,14 +23,14 @@ fn center(provider: &Provider) -> String {
 async fn back(node: &Node, code: &str, (verifier, nonce): (&str, &str)) -> Answer {
     let body =
         json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT, "device": "test"});
-    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
+    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
 }
 
 #[tokio::test]
 async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restart() {
     let provider = Provider::start().await;
     let mut node = Plan::new().center(&center(&provider)).start().await;
-    let ways = ask("GET", &format!("{}/v1/sign-in", node.staff())).send().await.good();
+    let ways = http_request("GET", &format!("{}/v1/sign-in", node.staff())).send().await.good();
     assert_eq!(
         (&ways["passwords"], &ways["providers"][0]["provider"]),
         (&json!("admins"), &json!("company"))
@@ -56,13 +56,13 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
     lea.say(&mut desk, &customer.session, ("a1", "Lea here")).await;
     let joined = |event: &Value| event["type"] == "joined" && event["party"]["nick"] == "Lea";
     assert!(customer.events().await.iter().any(joined));
-    let renewed = lea.ask("POST", "/v1/agents/me/token").send().await.good();
+    let renewed = lea.request("POST", "/v1/agents/me/token").send().await.good();
     let again = Agent::with_token(&node, renewed["token"].as_str().expect("a token"));
-    assert_eq!(again.ask("GET", "/v1/agents/me").send().await.good()["capacity"], 2);
+    assert_eq!(again.request("GET", "/v1/agents/me").send().await.good()["capacity"], 2);
 
-    let away = again.ask("PUT", "/v1/agents/me/away").json(&json!({"until": "2099-03-01"}));
+    let away = again.request("PUT", "/v1/agents/me/away").json(&json!({"until": "2099-03-01"}));
     assert_eq!(away.send().await.status, 204);
-    let colleagues = again.ask("GET", "/v1/colleagues?q=lea").send().await.good();
+    let colleagues = again.request("GET", "/v1/colleagues?q=lea").send().await.good();
     assert_eq!(colleagues["agents"][0]["away_until"], "2099-03-01T00:00:00.000Z");
 }
 
@@ -88,7 +88,7 @@ async fn unverified_users_and_users_without_a_group_are_rejected() {
     assert_eq!(back(&node, &given, drawn).await.code(), "sign_in_failed");
 
     let body = json!({"agent": "ann", "password": "holdfast-demo"});
-    let refused = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
+    let refused = http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
     assert_eq!(refused.code(), "sign_in_failed", "only admins may sign in with a password");
     Agent::sign_in(&node, "sue").await;
 }
@@ -128,17 +128,20 @@ async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
     let claims = json!({"sub": "3", "email": "lea@example.com", "groups": ["CC Support", "CC Leads"]});
     let supervisor = agent(&node, &sign_in(&node, &provider, &claims, &json!({})).await);
     for method in ["GET", "PUT", "DELETE"] {
-        assert_eq!(supervisor.ask(method, path).json(&json!({"subject": "3"})).send().await.status, 403);
-        assert_eq!(ask(method, &format!("{}{path}", node.staff())).send().await.status, 401);
+        assert_eq!(supervisor.request(method, path).json(&json!({"subject": "3"})).send().await.status, 403);
+        assert_eq!(http_request(method, &format!("{}{path}", node.staff())).send().await.status, 401);
     }
     // Admins are not limited to their units.
     let admin = Agent::sign_in(&node, "sue").await;
-    assert_eq!(admin.ask("GET", path).send().await.good(), json!({"issuer": provider.url, "subject": "1"}));
-    admin.ask("PUT", path).json(&json!({"subject": "2"})).send().await.good();
-    assert_eq!(first.ask("GET", path).send().await.status, 401, "the former user is signed out");
+    assert_eq!(
+        admin.request("GET", path).send().await.good(),
+        json!({"issuer": provider.url, "subject": "1"})
+    );
+    admin.request("PUT", path).json(&json!({"subject": "2"})).send().await.good();
+    assert_eq!(first.request("GET", path).send().await.status, 401, "the former user is signed out");
     assert_eq!(user(&node, Some("1"), email).await.code(), "sign_in_failed");
-    agent(&node, &user(&node, Some("2"), email).await).ask("GET", path).send().await.good();
-    admin.ask("DELETE", path).send().await.good();
+    agent(&node, &user(&node, Some("2"), email).await).request("GET", path).send().await.good();
+    admin.request("DELETE", path).send().await.good();
     user(&node, Some("4"), email).await.good();
 }
 
@@ -192,8 +195,8 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
             assert_eq!(answer.status, status, "{policy}, {verified:?}");
         }
     }
-    assert_eq!(ann.ask("GET", "/v1/agents/me").send().await.status, 401, "passwords are now for admins");
-    sue.ask("GET", "/v1/agents/me").send().await.good();
+    assert_eq!(ann.request("GET", "/v1/agents/me").send().await.status, 401, "passwords are now for admins");
+    sue.request("GET", "/v1/agents/me").send().await.good();
 
     apply(center(&provider).replace(CLIENT.1, "an outdated secret")).await;
     let answer = sign_in(&node, &provider, &claims(None), &json!({})).await;

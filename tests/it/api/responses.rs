@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast::edge::responses::{Known, find, read, read_change, read_stored};
 use serde_json::json;
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
@@ -20,10 +20,11 @@ async fn a_changed_response_reaches_every_desk_without_a_new_configuration_versi
     let node = Node::start().await;
     let url = format!("{}/v1/responses", node.staff());
     let put = |base: &str, text: &str| {
-        ask("PUT", &url).bearer(KEY).header("if-match", base).text(text.to_owned()).send()
+        http_request("PUT", &url).bearer(KEY).header("if-match", base).text(text.to_owned()).send()
     };
     let choices = format!("{}/v1/choices", node.staff());
-    let version = || async { ask("GET", &choices).bearer(KEY).send().await.good()["version"].clone() };
+    let version =
+        || async { http_request("GET", &choices).bearer(KEY).send().await.good()["version"].clone() };
     let before = version().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let body = json!({"service": "support", "nick": "Zoë", "data": {"customer.language": "de-AT"}});
@@ -32,7 +33,7 @@ async fn a_changed_response_reaches_every_desk_without_a_new_configuration_versi
     ann.accept(&mut desk, &customer.session).await;
     let found = || async {
         let path = format!("/v1/responses?session={}&q=ref", customer.session);
-        ann.ask("GET", &path).send().await.good()
+        ann.request("GET", &path).send().await.good()
     };
 
     assert_eq!(put("0", FIRST).await.good()["version"], 1);
@@ -57,9 +58,9 @@ async fn a_changed_response_reaches_every_desk_without_a_new_configuration_versi
         "{}",
         broken.text
     );
-    let text = ask("GET", &url).bearer(KEY).send().await.text;
+    let text = http_request("GET", &url).bearer(KEY).send().await.text;
     assert_eq!(text, FIRST.replace("kommt", "ist da"));
-    assert_eq!(ann.ask("GET", "/v1/responses").send().await.status, 403, "agents answer with them");
+    assert_eq!(ann.request("GET", "/v1/responses").send().await.status, 403, "agents answer with them");
     assert_eq!(version().await, before, "the contact center has no new version");
 }
 
@@ -84,10 +85,10 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
             node.staff(),
             customer.session
         );
-        let seq = ask("POST", &url).bearer(KEY).send().await.good()["seq"].clone();
-        let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
+        let seq = http_request("POST", &url).bearer(KEY).send().await.good()["seq"].clone();
+        let link = customer.request("GET", &format!("/files/{seq}")).send().await.good();
         let url = format!("{}{}", node.public(), link["url"].as_str().expect("a link"));
-        (seq, ask("GET", &url).send().await.text)
+        (seq, http_request("GET", &url).send().await.text)
     };
     for terms in ["first", "second"] {
         write("terms.txt", terms);
@@ -103,14 +104,19 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
 
     node.kill();
     node.start_again().await;
-    let text = ask("GET", &format!("{}/v1/responses", node.staff())).bearer(KEY).send().await.text;
+    let text = http_request("GET", &format!("{}/v1/responses", node.staff())).bearer(KEY).send().await.text;
     assert!(text.contains("[response.terms]"), "a node that starts has its responses: {text}");
 }
 
 /// Replaces the document through the staff listener.
 async fn put_document(node: &Node, token: &str, base: u64, text: &str) -> Answer {
     let url = format!("{}/v1/responses", node.staff());
-    ask("PUT", &url).bearer(token).header("if-match", &base.to_string()).text(text.to_owned()).send().await
+    http_request("PUT", &url)
+        .bearer(token)
+        .header("if-match", &base.to_string())
+        .text(text.to_owned())
+        .send()
+        .await
 }
 
 #[tokio::test]
@@ -129,7 +135,7 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
     );
     put_document(&node, KEY, 0, &all).await.good();
     let get = async |token: &str, path: &str| {
-        ask("GET", &format!("{}/v1/responses{path}", node.staff())).bearer(token).send().await.text
+        http_request("GET", &format!("{}/v1/responses{path}", node.staff())).bearer(token).send().await.text
     };
     for path in ["", "/entries"] {
         let seen = get(SUPERVISOR, path).await.to_lowercase();
@@ -146,7 +152,10 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
     assert_eq!(put_document(&node, SUPERVISOR, 1, &by_id).await.status, 403);
     assert_eq!(put_document(&node, SUPERVISOR, 1, &adding("rates.pdf")).await.status, 422);
     let entry = format!("{}/v1/responses/entries?name=rates", node.staff());
-    assert_eq!(ask("DELETE", &entry).bearer(SUPERVISOR).header("if-match", "1").send().await.status, 403);
+    assert_eq!(
+        http_request("DELETE", &entry).bearer(SUPERVISOR).header("if-match", "1").send().await.status,
+        403
+    );
 
     put_document(&node, SUPERVISOR, 1, &adding("terms.pdf")).await.good();
     let before = read("r", &all).unwrap();
@@ -173,9 +182,9 @@ async fn templates_are_checked_when_saved_and_an_empty_file_warns() {
     let customer = Customer::create(&node, "support").await;
     let url = format!("{}/v1/responses?session={}", node.staff(), customer.session);
     for _ in 0..2 {
-        ask("GET", &url).bearer(KEY).send().await.good();
+        http_request("GET", &url).bearer(KEY).send().await.good();
     }
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(metrics.contains("holdfast_template_failures_total{source=\"response\"} 2"), "{metrics}");
 
     assert!(put_document(&node, KEY, 1, "# nothing\n").await.good()["warnings"][0].is_string());
@@ -237,14 +246,15 @@ async fn a_macro_needs_no_text_and_an_edit_without_effects_keeps_them() {
     let node = Node::start().await;
     put_document(&node, KEY, 0, MACRO).await.good();
     let customer = Customer::create_with(&node, &json!({"service": "support", "nick": "Zoë Li"})).await;
-    let get = |path: &str| ask("GET", &format!("{}/v1/responses{path}", node.staff())).bearer(KEY).send();
+    let get =
+        |path: &str| http_request("GET", &format!("{}/v1/responses{path}", node.staff())).bearer(KEY).send();
     let search = format!("?session={}", customer.session);
     let found = get(&search).await.good()["responses"][0].clone();
     assert_eq!((&found["text"], &found["effects"]["then"]), (&json!(""), &json!("complete")));
 
     let url = format!("{}/v1/responses/entries?name=done", node.staff());
     let put = |base: &str, body: serde_json::Value| {
-        ask("PUT", &url).bearer(KEY).header("if-match", base).json(&body).send()
+        http_request("PUT", &url).bearer(KEY).header("if-match", base).json(&body).send()
     };
     put("1", json!({"text": {"": "Hi {{ first_name }}"}})).await.good();
     let found = get(&search).await.good()["responses"][0].clone();
@@ -266,7 +276,8 @@ async fn a_macro_needs_no_text_and_an_edit_without_effects_keeps_them() {
 #[tokio::test]
 async fn removing_a_tag_that_a_macro_adds_is_warned_about() {
     let node = Plan::new().center(&format!("{}[tag.settled]\n", center())).start().await;
-    let put = ask("PUT", &format!("{}/v1/responses", node.staff())).bearer(KEY).header("if-match", "0");
+    let put =
+        http_request("PUT", &format!("{}/v1/responses", node.staff())).bearer(KEY).header("if-match", "0");
     put.text("response.done = { add_tags = ['settled'] }".to_owned()).send().await.good();
     std::fs::write(node.scratch().join("next.toml"), center()).expect("written");
     let output = node.command_line(&["apply", "next.toml"]).await;

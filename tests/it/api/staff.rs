@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::wait::{PATIENCE, until};
 use crate::support::{Agent, Customer, Node};
@@ -12,20 +12,22 @@ async fn a_customer_who_is_invited_with_an_api_key_joins_only_once() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
     let body = json!({"service": "support", "nick": "Zoë", "contact": {"phone": "+1"}, "data": {"system.case": "7"}});
-    let created = ask("POST", &url).bearer(KEY).json(&body).send().await.good();
+    let created = http_request("POST", &url).bearer(KEY).json(&body).send().await.good();
     let session = created["session"].as_str().expect("a session");
     let join = format!("{}/v1/sessions/{session}/join", node.public());
-    let first = ask("POST", &join).json(&json!({"invitation": created["invitation"]})).send().await.good();
-    let again = ask("POST", &join).json(&json!({"invitation": created["invitation"]})).send().await.good();
+    let first =
+        http_request("POST", &join).json(&json!({"invitation": created["invitation"]})).send().await.good();
+    let again =
+        http_request("POST", &join).json(&json!({"invitation": created["invitation"]})).send().await.good();
     assert_eq!((&first["party"], &again["repeated"]), (&again["party"], &json!(true)));
     let token = first["token"].as_str().expect("a token");
     let own = format!("{}/v1/sessions/{session}/transcript", node.public());
-    let seen = ask("GET", &own).bearer(token).send().await.good();
+    let seen = http_request("GET", &own).bearer(token).send().await.good();
     assert!(seen.to_string().contains("Zoë"));
     for hidden in ["system.case", "phone", "tests"] {
         assert!(!seen.to_string().contains(hidden), "{hidden} in {seen}");
     }
-    let bad = ask("POST", &join).json(&json!({"invitation": token})).send().await;
+    let bad = http_request("POST", &join).json(&json!({"invitation": token})).send().await;
     assert_eq!(bad.code(), "token_bad");
 }
 
@@ -39,30 +41,30 @@ async fn wrap_up_is_recorded_even_after_the_customer_has_left() {
     let customer = Customer::create_with(&node, &body).await;
     let session = customer.session.clone();
     ann.accept(&mut desk, &session).await;
-    let note = ann.ask("POST", &format!("/v1/sessions/{session}/notes"));
+    let note = ann.request("POST", &format!("/v1/sessions/{session}/notes"));
     note.json(&json!({"id": "n1", "text": "for staff only"})).send().await.good();
     let whisper = json!({"id": "w1", "text": "whisper", "audience": "staff"});
-    ann.ask("POST", &format!("/v1/sessions/{session}/messages")).json(&whisper).send().await.good();
-    customer.ask("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/messages")).json(&whisper).send().await.good();
+    customer.request("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.good();
     let conclude = json!({"id": "d1", "disposition": "solved", "note": "done"});
     let path = format!("/v1/sessions/{session}/conclude");
-    let first = ann.ask("POST", &path).json(&conclude).send().await.good();
-    let again = ann.ask("POST", &path).json(&conclude).send().await.good();
+    let first = ann.request("POST", &path).json(&conclude).send().await.good();
+    let again = ann.request("POST", &path).json(&conclude).send().await.good();
     assert_eq!((&first["seq"], &again["repeated"]), (&again["seq"], &json!(true)));
 
     let path = format!("/v1/records/{session}");
     let head = until("the record to be closed", || async {
-        let head = ann.ask("GET", &path).send().await.good();
+        let head = ann.request("GET", &path).send().await.good();
         (head["state"] == "closed").then_some(head)
     });
     let head = head.await;
     assert_eq!((&head["disposition"], &head["agents"]), (&json!("solved"), &json!(["ann"])));
-    let transcript = ann.ask("GET", &format!("{path}/transcript")).send().await.good().to_string();
+    let transcript = ann.request("GET", &format!("{path}/transcript")).send().await.good().to_string();
     assert_eq!(transcript.matches("\"disposition\"").count(), 1, "{transcript}");
     assert!(transcript.contains("for staff only") && transcript.contains("whisper"));
     let own = format!("{:?}", customer.events().await);
     assert!(!own.contains("for staff only") && !own.contains("whisper") && own.contains("line\\nline"));
-    let xml = customer.ask("GET", "/transcript?format=xml").send().await;
+    let xml = customer.request("GET", "/transcript?format=xml").send().await;
     assert_eq!(xml.kind, "application/xml; charset=utf-8");
     assert!(xml.text.contains("<msgText>line\nline</msgText>"), "{}", xml.text);
 }
@@ -77,7 +79,7 @@ async fn records_are_listed_by_filter_and_page() {
     Customer::create(&node, "sales").await;
     let list = |query: String| {
         let url = format!("{}/v1/records?{query}", node.staff());
-        async move { ask("GET", &url).bearer(KEY).send().await.good() }
+        async move { http_request("GET", &url).bearer(KEY).send().await.good() }
     };
     let count = |page: &Value| page["records"].as_array().expect("records").len();
     // A record's summary (its head) is written after the session's events are published, so the last record
@@ -103,9 +105,10 @@ async fn records_are_listed_by_filter_and_page() {
     assert_eq!(count(&list("to=2020-01-01T00:00:00Z".into()).await), 0);
     assert_eq!(count(&list("agent=ann".into()).await), 0);
     let url = format!("{}/v1/records?format=csv", node.staff());
-    let csv = ask("GET", &url).bearer(KEY).send().await;
+    let csv = http_request("GET", &url).bearer(KEY).send().await;
     assert_eq!((csv.kind.as_str(), csv.text.lines().count()), ("text/csv; charset=utf-8", 7));
-    let bad = ask("GET", &format!("{}/v1/records?from=yesterday", node.staff())).bearer(KEY).send().await;
+    let bad =
+        http_request("GET", &format!("{}/v1/records?from=yesterday", node.staff())).bearer(KEY).send().await;
     assert_eq!(bad.code(), "malformed_query");
 }
 
@@ -115,15 +118,15 @@ async fn an_agent_sees_only_what_they_took_part_in() {
     let customer = Customer::create(&node, "support").await;
     let ben = Agent::sign_in(&node, "ben").await;
     for path in ["", "/events", "/transcript"] {
-        let response = ben.ask("GET", &format!("/v1/sessions/{}{path}", customer.session)).send().await;
+        let response = ben.request("GET", &format!("/v1/sessions/{}{path}", customer.session)).send().await;
         assert!(matches!(response.status, 403 | 404), "{path}: {} {}", response.status, response.text);
     }
-    let response = ben.ask("GET", &format!("/v1/records/{}", customer.session)).send().await;
+    let response = ben.request("GET", &format!("/v1/records/{}", customer.session)).send().await;
     assert!(matches!(response.status, 403 | 404));
-    assert_eq!(ben.ask("GET", "/v1/records?agent=ann").send().await.code(), "not_allowed");
+    assert_eq!(ben.request("GET", "/v1/records?agent=ann").send().await.code(), "not_allowed");
     let silent = json!({"as": "supervisor", "audience": "supervisors"});
     let path = format!("/v1/sessions/{}/join", customer.session);
-    assert_eq!(ben.ask("POST", &path).json(&silent).send().await.code(), "not_allowed");
+    assert_eq!(ben.request("POST", &path).json(&silent).send().await.code(), "not_allowed");
 }
 
 /// After a reconnect, the agent can send a `watch` frame with a conversation's last seen seq. The server
@@ -182,10 +185,10 @@ async fn an_offer_reaches_polling_clients_and_ends_when_declined() {
     assert_eq!((&offer["first"], &offer["contact"]), (&json!("My order is late"), &json!({"email": "c@d"})));
     assert!(offer["since"].is_string() && offer["agents"] == json!([]), "{offer}");
     assert_eq!((&offer["session"], &offer["nick"]), (&json!(customer.session), &json!("Cleo")));
-    let polled = ann.ask("GET", "/v1/agents/me/events").send().await.good();
+    let polled = ann.request("GET", "/v1/agents/me/events").send().await.good();
     assert_eq!(polled["offers"][0], offer);
     let path = format!("/v1/offers/{}/decline", offer["reservation"].as_str().expect("a reservation"));
-    ann.ask("POST", &path).json(&json!({"session": customer.session})).send().await.good();
+    ann.request("POST", &path).json(&json!({"session": customer.session})).send().await.good();
     let ended = desk.find(|frame| frame.get("offer_ended").cloned()).await;
     assert_eq!(ended["reservation"], offer["reservation"]);
 }
@@ -197,14 +200,14 @@ async fn each_listener_documents_its_own_routes() {
         (node.public(), "/v1/sessions/{session}/messages", "/v1/records"),
         (node.staff(), "/v1/records", "/v1/sessions/{session}/token"),
     ] {
-        let document = ask("GET", &format!("{base}/openapi.json")).send().await.good();
+        let document = http_request("GET", &format!("{base}/openapi.json")).send().await.good();
         assert!(document["paths"][own].is_object() && document["paths"][other].is_null());
         let text = document.to_string();
         for (at, mark) in text.match_indices("#/components/schemas/") {
             let name = text[at + mark.len()..].split('"').next().unwrap_or_default();
             assert!(document["components"]["schemas"][name].is_object(), "{name} is not described");
         }
-        let page = ask("GET", &format!("{base}/docs")).send().await;
+        let page = http_request("GET", &format!("{base}/docs")).send().await;
         assert_eq!((page.status, page.kind.as_str()), (200, "text/html; charset=utf-8"));
     }
 }

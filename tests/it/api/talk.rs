@@ -20,7 +20,7 @@ async fn a_conversation_survives_a_kill() {
     assert!(page.send(&json!({"op": "send", "id": "c1", "text": "My parcel is late."})).await);
     page.ack("c1").await;
     assert_eq!(desk.message("My parcel is late.").await["by"], customer.party);
-    let me = ann.ask("GET", "/v1/agents/me").send().await.good();
+    let me = ann.request("GET", "/v1/agents/me").send().await.good();
     assert_eq!((&me["state"], &me["busy"]), (&json!("ready"), &json!(1)), "{me}");
     ann.say(&mut desk, &session, ("a1", "Let me look.")).await;
     let seen = page.message("Let me look.").await["seq"].as_u64().expect("a seq");

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::input::refused;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan};
 use crate::support::{Agent, Node};
 
@@ -25,7 +25,7 @@ async fn a_creation_key_is_bound_to_every_field() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.public());
     let with = |body: &Value| {
-        ask("POST", &url).header("idempotency-key", "0123456789abcdefghijkl").json(body).send()
+        http_request("POST", &url).header("idempotency-key", "0123456789abcdefghijkl").json(body).send()
     };
     let full: Value = serde_json::from_str(FULL).expect("JSON");
     let first = with(&full).await.good();
@@ -47,7 +47,7 @@ async fn a_creation_key_is_bound_to_every_field() {
 
     let session = first["session"].as_str().expect("a session");
     let token = first["token"].as_str().expect("a token");
-    ask("POST", &format!("{url}/{session}/close"))
+    http_request("POST", &format!("{url}/{session}/close"))
         .bearer(token)
         .json(&json!({"id": "c"}))
         .send()
@@ -63,8 +63,9 @@ async fn a_creation_key_is_bound_to_every_field() {
 async fn retries_by_staff_and_invited_customers_must_be_identical() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
-    let with =
-        |body: &Value| ask("POST", &url).bearer(KEY).header("idempotency-key", "case-7").json(body).send();
+    let with = |body: &Value| {
+        http_request("POST", &url).bearer(KEY).header("idempotency-key", "case-7").json(body).send()
+    };
     let created = with(&json!({"service": "support", "nick": "Zoë"})).await.good();
     assert_eq!(
         with(&json!({"service": "support", "nick": "Zoë"})).await.good()["session"],
@@ -80,7 +81,7 @@ async fn retries_by_staff_and_invited_customers_must_be_identical() {
     let join =
         format!("{}/v1/sessions/{}/join", node.public(), created["session"].as_str().expect("a session"));
     let enter = |nick: &str| {
-        ask("POST", &join).json(&json!({"invitation": created["invitation"], "nick": nick})).send()
+        http_request("POST", &join).json(&json!({"invitation": created["invitation"], "nick": nick})).send()
     };
     let first = enter("Zed").await.good();
     assert_eq!(enter("Zed").await.good()["party"], first["party"]);
@@ -94,16 +95,21 @@ async fn anonymous_creations_are_rate_limited() {
     let url = format!("{}/v1/sessions", node.public());
     let body = json!({"service": "support"});
     for _ in 0..5 {
-        ask("POST", &url).json(&body).send().await.good();
+        http_request("POST", &url).json(&body).send().await.good();
     }
-    let response = ask("POST", &url).json(&body).send().await;
+    let response = http_request("POST", &url).json(&body).send().await;
     let problem = refused(&response, 429, "too_many_sessions");
     assert!(response.retry.is_some_and(|wait| (1..=12).contains(&wait)), "{response:?}");
     assert!(problem["retry_ms"].as_u64().is_some_and(|wait| wait > 0));
     // The limit does not apply to authenticated clients.
-    ask("POST", &format!("{}/v1/sessions", node.staff())).bearer(KEY).json(&body).send().await.good();
+    http_request("POST", &format!("{}/v1/sessions", node.staff()))
+        .bearer(KEY)
+        .json(&body)
+        .send()
+        .await
+        .good();
     let ann = Agent::sign_in(&node, "ann").await;
-    ann.ask("GET", "/v1/agents/me").send().await.good();
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    ann.request("GET", "/v1/agents/me").send().await.good();
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(metrics.contains("holdfast_shed_total{reason=\"creations\"} 1"), "{metrics}");
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::input::refused;
 use crate::admin::privacy::{chat, erase, open_chat, reaches};
 use crate::support::customer::texts;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
@@ -177,16 +177,16 @@ async fn fill_and_recover(left: u64) {
     assert!(rejection.retry.is_some());
     refused(&sent.send(&customer, "again").await.expect("a rejection"), 503, "store_full");
     let create = json!({"service": "support"});
-    let create = ask("POST", &format!("{}/v1/sessions", node.public())).json(&create).send().await;
+    let create = http_request("POST", &format!("{}/v1/sessions", node.public())).json(&create).send().await;
     refused(&create, 503, "store_full");
 
     // A retry of a stored message still succeeds, because the retry needs no space.
     sent.repeat_first(&customer).await;
     sent.assert_stored(&customer).await;
-    let page = customer.ask("GET", "/events?from=0").send().await.good();
+    let page = customer.request("GET", "/events?from=0").send().await.good();
     assert!(page["events"].as_array().is_some_and(|events| events.len() > 5), "reads must still work");
-    assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    assert_eq!(http_request("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(left == 0 || metrics.contains("holdfast_store_full 1"), "{metrics}");
 
     disk.empty();
@@ -231,19 +231,20 @@ async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) 
     let node = node_on(disk, inbox).await;
     let (archived, _) = chat(&node, "support", "quokka").await;
     let ((parked, _), sue) = (open_chat(&node, "inbox", "quokka").await, Agent::sign_in(&node, "sue").await);
-    let act = |name: &str| sue.ask("POST", &format!("/v1/sessions/{}/{name}", parked.session));
+    let act = |name: &str| sue.request("POST", &format!("/v1/sessions/{}/{name}", parked.session));
     let after = act("pull").json(&json!({})).send().await.good()["seq"].clone();
     act("park").json(&json!({"after": after})).send().await.good();
     until("the search and the erasure preview to be ready", || async {
-        let found = sue.ask("GET", "/v1/records?q=quokka").send().await.json();
-        let preview = sue.ask("POST", "/v1/admin/erasures?dry_run=true").json(&json!({"session": archived}));
+        let found = sue.request("GET", "/v1/records?q=quokka").send().await.json();
+        let preview =
+            sue.request("POST", "/v1/admin/erasures?dry_run=true").json(&json!({"session": archived}));
         (found["total"] == 2 && preview.send().await.status == 200).then_some(())
     })
     .await;
     let other = Customer::create(&node, "support").await;
     disk.fill(left);
     until("a full store", || async {
-        let sent = other.ask("POST", "/messages").json(&json!({"text": "Hello"})).send().await;
+        let sent = other.request("POST", "/messages").json(&json!({"text": "Hello"})).send().await;
         (sent.code() == "store_full").then_some(())
     })
     .await;

@@ -6,7 +6,7 @@ use std::future::ready;
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::Plan;
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -69,7 +69,7 @@ async fn a_full_store_fault_rejects_sends_until_the_drill_ends() {
 #[tokio::test]
 async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
     let node = Node::start().await;
-    let anybody = ask("POST", &format!("{}/v1/drill", node.ops()));
+    let anybody = http_request("POST", &format!("{}/v1/drill", node.ops()));
     assert_eq!(anybody.json(&json!({})).send().await.status, 401);
     let outcome = async |harm: Answer| (harm.status, harm.code());
     let hour = json!({ "clock": { "ahead_ms": 3_600_000 } });

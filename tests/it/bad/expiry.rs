@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::input::refused;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::{Customer, Node, Socket};
 use holdfast::edge::auth::token::{Claim, Signer};
 use holdfast::store::codec::cluster::Cluster;
@@ -50,16 +50,18 @@ async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
     let sign = |expires| signer.sign(&Claim::Customer { session, party }, expires);
     let url = format!("{}/v1/sessions/{}", node.public(), customer.session);
     let old = sign(in_millis(0));
-    refused(&ask("GET", &url).bearer(&old).send().await, 401, "token_expired");
+    refused(&http_request("GET", &url).bearer(&old).send().await, 401, "token_expired");
     assert!(Socket::open(&format!("{url}/ws"), &old).await.is_none());
 
     let expires = in_millis(3_000);
     let short = sign(expires);
     let mut page = Socket::open(&format!("{url}/ws"), &short).await.expect("a socket");
-    let renewed = ask("POST", &format!("{url}/token")).bearer(&short).send().await.good();
-    let stream = ask("GET", &format!("{url}/events")).bearer(&short).header("accept", "text/event-stream");
-    let next = ask("GET", &format!("{url}/events")).bearer(&short).send().await.good()["next"].clone();
-    let poll = ask("GET", &format!("{url}/events?from={next}&wait=60")).bearer(&short);
+    let renewed = http_request("POST", &format!("{url}/token")).bearer(&short).send().await.good();
+    let stream =
+        http_request("GET", &format!("{url}/events")).bearer(&short).header("accept", "text/event-stream");
+    let next =
+        http_request("GET", &format!("{url}/events")).bearer(&short).send().await.good()["next"].clone();
+    let poll = http_request("GET", &format!("{url}/events?from={next}&wait=60")).bearer(&short);
     let (stream, poll, _) = tokio::join!(stream.send(), poll.send(), page.message("before"));
     refused(&poll, 401, "token_expired");
     assert!(stream.text.contains("before") && stream.text.contains("event: refused"), "{}", stream.text);
@@ -69,7 +71,7 @@ async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
         in_millis(0) >= expires && in_millis(0) < expires.plus(5_000),
         "when it expired, not when a ping was due"
     );
-    refused(&ask("GET", &url).bearer(&short).send().await, 401, "token_expired");
+    refused(&http_request("GET", &url).bearer(&short).send().await, 401, "token_expired");
     let renewed = renewed["token"].as_str().expect("a token");
     let mut page = Socket::open(&format!("{url}/ws"), renewed).await.expect("a socket");
     assert!(page.send(&json!({"op": "send", "id": "m2", "text": "after"})).await);
@@ -88,6 +90,7 @@ async fn an_account_link_of_release_0_4_0_is_invalid() {
     let key = signer(&node).await.derive("account link", &["ann", hash, "", &format!("0/{expires}")]);
     node.start_again().await;
     let link = json!({"account": "ann", "expires": expires, "key": format!("{key:032x}")});
-    let response = ask("POST", &format!("{}/v1/sign-in/link", node.staff())).json(&link).send().await;
+    let response =
+        http_request("POST", &format!("{}/v1/sign-in/link", node.staff())).json(&link).send().await;
     refused(&response, 403, "link_invalid");
 }

@@ -4,7 +4,7 @@ use futures_util::future::join_all;
 use serde_json::json;
 
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::Plan;
 use crate::support::{Node, wait::until};
 
@@ -15,7 +15,7 @@ async fn sign_in(node: &Node, agent: &str, password: &str, from: &str, device: O
         body["device"] = json!(device);
     }
     let url = format!("{}/v1/sign-in", node.staff());
-    ask("POST", &url).header("x-forwarded-for", from).json(&body).send().await
+    http_request("POST", &url).header("x-forwarded-for", from).json(&body).send().await
 }
 
 /// Sends 100 concurrent sign-ins with wrong passwords. Returns the number of attempts whose password was

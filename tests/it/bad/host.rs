@@ -10,7 +10,7 @@ use holdfast::node::addresses::{self, Addresses};
 use holdfast_testkit::node::Node;
 use tokio::net::TcpStream;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::holdfast;
 use crate::support::wait::until;
 
@@ -53,13 +53,13 @@ async fn at_the_open_file_limit_the_node_rejects_clients_clearly_and_passes_prob
     for _ in 0..600 {
         idle.push(TcpStream::connect(public).await.expect("cannot connect"));
     }
-    let metrics = ask("GET", &format!("{}/metrics", node.1.ops)).send().await;
+    let metrics = http_request("GET", &format!("{}/metrics", node.1.ops)).send().await;
     assert!(metrics.text.contains("process_max_fds 512"), "expected a soft limit of 512: {}", metrics.text);
     for probe in ["livez", "readyz"] {
-        assert_eq!(ask("GET", &format!("{}/{probe}", node.1.ops)).send().await.status, 200);
+        assert_eq!(http_request("GET", &format!("{}/{probe}", node.1.ops)).send().await.status, 200);
     }
     until("a 503 response with the code `connections`", || async {
-        ask("GET", &node.1.public)
+        http_request("GET", &node.1.public)
             .maybe()
             .await
             .filter(|response| response.status == 503 && response.code() == "connections")
@@ -84,5 +84,5 @@ async fn a_store_is_created_below_an_execute_only_directory() {
     let mut command = holdfast();
     command.uid(NOBODY).gid(NOBODY).current_dir("/");
     let node = start(command, &data).await;
-    assert_eq!(ask("GET", &format!("{}/readyz", node.1.ops)).send().await.status, 200);
+    assert_eq!(http_request("GET", &format!("{}/readyz", node.1.ops)).send().await.status, 200);
 }

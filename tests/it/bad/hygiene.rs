@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -29,7 +29,7 @@ async fn create(node: &Node) -> Customer {
 /// Makes every kind of customer request, both valid and invalid.
 async fn customer_acts(customer: &Customer) {
     customer.send(&mark("id"), &mark("text")).await.good();
-    let post = |below: &str, body: Value| customer.ask("POST", below).json(&body).send();
+    let post = |below: &str, body: Value| customer.request("POST", below).json(&body).send();
     for notice in [
         json!({"kind": "url", "url": format!("https://x/{}", mark("url"))}),
         json!({"kind": "custom", "name": mark("custom"), "data": mark("customdata")}),
@@ -45,28 +45,28 @@ async fn customer_acts(customer: &Customer) {
     customer.send("ctl", &format!("{}\u{0}", mark("control"))).await;
     post("/data", json!({"set": {format!("staff.{}", mark("wrongkey")): mark("wrongvalue")}})).await;
     post("/messages", json!({"id": "u", "text": "x", mark("unknownfield"): 1})).await;
-    customer.ask("POST", "/messages").text(format!("{{\"text\":\"{}", mark("malformed"))).send().await;
-    customer.ask("GET", &format!("/events?from={}", mark("query"))).send().await;
-    customer.ask("GET", &format!("/{}", mark("path"))).send().await;
+    customer.request("POST", "/messages").text(format!("{{\"text\":\"{}", mark("malformed"))).send().await;
+    customer.request("GET", &format!("/events?from={}", mark("query"))).send().await;
+    customer.request("GET", &format!("/{}", mark("path"))).send().await;
 }
 
 async fn staff_act(ann: &Agent, session: &str) {
     let post = |below: &str, body: Value| {
-        ann.ask("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send()
+        ann.request("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send()
     };
     post("messages", json!({"id": "a1", "text": mark("agenttext")})).await.good();
     post("messages", json!({"id": "a2", "text": mark("coaching"), "audience": "staff"})).await.good();
     post("notes", json!({"id": "a3", "text": mark("note")})).await.good();
     post("data", json!({"set": {"staff.x": mark("staffdata")}})).await.good();
     let state = json!({"state": "not_ready", "reason": mark("reason")});
-    ann.ask("POST", "/v1/agents/me/state").json(&state).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&state).send().await.good();
     post("conclude", json!({"id": "a4", "disposition": mark("disposition"), "note": mark("closingnote")}))
         .await
         .good();
     for form in ["json", "xml"] {
-        ann.ask("GET", &format!("/v1/records/{session}/transcript?format={form}")).send().await.good();
+        ann.request("GET", &format!("/v1/records/{session}/transcript?format={form}")).send().await.good();
     }
-    ann.ask("GET", &format!("/v1/records?contact.{}={}", mark("contactkey"), mark("contact")))
+    ann.request("GET", &format!("/v1/records?contact.{}={}", mark("contactkey"), mark("contact")))
         .send()
         .await
         .good();
@@ -82,7 +82,7 @@ async fn content_and_credentials_are_in_no_log_line_or_metric() {
     let mut node = Plan::new().set("HOLDFAST_LOG__LEVEL", "trace").start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let wrong = json!({"agent": "ben", "password": mark("password")});
-    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&wrong).send().await;
+    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&wrong).send().await;
     let mut desk = ann.ready().await;
     let customer = create(&node).await;
     ann.accept(&mut desk, &customer.session).await;
@@ -95,13 +95,17 @@ async fn content_and_credentials_are_in_no_log_line_or_metric() {
     staff_act(&ann, &customer.session).await;
     let made =
         json!({"service": "support", "nick": mark("invited"), "contact": {"x": mark("invitedcontact")}});
-    let made =
-        ask("POST", &format!("{}/v1/sessions", node.staff())).bearer(KEY).json(&made).send().await.good();
+    let made = http_request("POST", &format!("{}/v1/sessions", node.staff()))
+        .bearer(KEY)
+        .json(&made)
+        .send()
+        .await
+        .good();
     let invitation = made["invitation"].as_str().expect("an invitation").to_owned();
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
-    customer.ask("POST", "/close").json(&json!({"id": "bye"})).send().await;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    customer.request("POST", "/close").json(&json!({"id": "bye"})).send().await;
     until("the record", || async {
-        let head = ann.ask("GET", &format!("/v1/records/{}", customer.session)).send().await;
+        let head = ann.request("GET", &format!("/v1/records/{}", customer.session)).send().await;
         (head.status == 200).then_some(())
     })
     .await;

@@ -8,7 +8,7 @@ use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::Plan;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -49,14 +49,14 @@ async fn raw_response(at: SocketAddr) -> String {
 }
 
 async fn open_connections(node: &Node) -> f64 {
-    let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let line = text.lines().find_map(|line| line.strip_prefix("holdfast_connections{listener=\"public\"} "));
     line.and_then(|value| value.parse().ok()).unwrap_or(f64::NAN)
 }
 
 /// The node's resident memory, in KiB.
 async fn memory(node: &Node) -> f64 {
-    let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let line = text.lines().find_map(|line| line.strip_prefix("process_resident_memory_bytes "));
     line.and_then(|value| value.parse::<f64>().ok()).unwrap_or(f64::NAN) / 1024.0
 }
@@ -116,7 +116,11 @@ async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "inside already"})).await);
     page.ack("m1").await;
     // The limit of the public listener does not affect the ops listener.
-    assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200, "expected readiness");
+    assert_eq!(
+        http_request("GET", &format!("{}/readyz", node.ops())).send().await.status,
+        200,
+        "expected readiness"
+    );
     idle.truncate(10);
     until("a free connection slot", || async {
         raw_response(address(&node)).await.starts_with("HTTP/1.1 200 ").then_some(())

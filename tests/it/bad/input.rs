@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::KEY;
 use crate::support::{Agent, Customer, Node};
 
@@ -19,7 +19,7 @@ pub fn refused(response: &Answer, status: u16, code: &str) -> Value {
 }
 
 async fn raw(customer: &Customer, kind: &str, body: impl Into<reqwest::Body>) -> Answer {
-    customer.ask("POST", "/messages").header("content-type", kind).text_body(body).send().await
+    customer.request("POST", "/messages").header("content-type", kind).text_body(body).send().await
 }
 
 #[tokio::test]
@@ -49,9 +49,9 @@ async fn invalid_bodies_are_rejected() {
         assert_eq!(refused(&customer.send(id, "text").await, 422, "malformed_field")["field"], "id");
     }
     let data = json!({"set": {"staff.vip": "1"}});
-    refused(&customer.ask("POST", "/data").json(&data).send().await, 403, "wrong_namespace");
+    refused(&customer.request("POST", "/data").json(&data).send().await, 403, "wrong_namespace");
     let data = json!({"set": {"customer.big": "x".repeat(70 * 1024)}});
-    refused(&customer.ask("POST", "/data").json(&data).send().await, 413, "too_large");
+    refused(&customer.request("POST", "/data").json(&data).send().await, 413, "too_large");
     assert_eq!(customer.events().await, before);
 }
 
@@ -66,20 +66,20 @@ async fn reused_ids_wrong_tokens_and_messages_to_closed_sessions_are_rejected() 
 
     let url = format!("{}/v1/sessions/{}/messages", node.public(), one.session);
     let body = json!({"id": "x", "text": "x"});
-    refused(&ask("POST", &url).bearer(&two.token).json(&body).send().await, 403, "wrong_session");
-    refused(&ask("POST", &url).json(&body).send().await, 401, "token_missing");
-    refused(&ask("POST", &url).bearer("nonsense").json(&body).send().await, 401, "token_bad");
+    refused(&http_request("POST", &url).bearer(&two.token).json(&body).send().await, 403, "wrong_session");
+    refused(&http_request("POST", &url).json(&body).send().await, 401, "token_missing");
+    refused(&http_request("POST", &url).bearer("nonsense").json(&body).send().await, 401, "token_bad");
     let ann = Agent::sign_in(&node, "ann").await;
-    refused(&ask("POST", &url).bearer(&ann.token).json(&body).send().await, 401, "token_bad");
+    refused(&http_request("POST", &url).bearer(&ann.token).json(&body).send().await, 401, "token_bad");
     let unknown = format!("{}/v1/sessions/00000000-0000-7000-8000-000000000000", node.staff());
-    refused(&ask("GET", &unknown).bearer(KEY).send().await, 404, "no_session");
+    refused(&http_request("GET", &unknown).bearer(KEY).send().await, 404, "no_session");
     refused(
-        &ask("GET", &format!("{}/v1/sessions/xyz", node.staff())).bearer(KEY).send().await,
+        &http_request("GET", &format!("{}/v1/sessions/xyz", node.staff())).bearer(KEY).send().await,
         404,
         "no_session",
     );
 
-    one.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+    one.request("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
     // No agent served this session, so there is no wrap-up. The session may therefore stop as soon as it is
     // closed.
     let late = one.send("m2", "late").await;
@@ -93,7 +93,7 @@ async fn creation_keys_find_the_first_session() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.public());
     let body = json!({"service": "support", "nick": "Zoë", "text": "hi"});
-    let with = |key: &str| ask("POST", &url).header("idempotency-key", key);
+    let with = |key: &str| http_request("POST", &url).header("idempotency-key", key);
     refused(&with("short").json(&body).send().await, 400, "creation_key_short");
     let key = "0123456789abcdefghijkl";
     let first = with(key).json(&body).send().await.good();
@@ -104,7 +104,7 @@ async fn creation_keys_find_the_first_session() {
     refused(&with(key).json(&other).send().await, 409, "creation_key_reused");
     let unknown = json!({"service": "nowhere"});
     assert_eq!(
-        refused(&ask("POST", &url).json(&unknown).send().await, 404, "no_service")["field"],
+        refused(&http_request("POST", &url).json(&unknown).send().await, 404, "no_service")["field"],
         "service"
     );
 }
@@ -113,7 +113,7 @@ async fn creation_keys_find_the_first_session() {
 async fn failed_sign_ins_do_not_reveal_which_accounts_exist() {
     let node = Node::start().await;
     let url = format!("{}/v1/sign-in", node.staff());
-    let try_as = |agent: &str| ask("POST", &url).json(&json!({"agent": agent, "password": "wrong"}));
+    let try_as = |agent: &str| http_request("POST", &url).json(&json!({"agent": agent, "password": "wrong"}));
     let known = try_as("ben").send().await;
     let unknown = try_as("nobody").send().await;
     assert_eq!((known.status, &known.text), (401, &unknown.text));
@@ -126,9 +126,9 @@ async fn failed_sign_ins_do_not_reveal_which_accounts_exist() {
 async fn a_signed_out_token_is_rejected() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    ann.ask("GET", "/v1/agents/me").send().await.good();
-    assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
-    refused(&ann.ask("GET", "/v1/agents/me").send().await, 401, "token_expired");
+    ann.request("GET", "/v1/agents/me").send().await.good();
+    assert_eq!(ann.request("POST", "/v1/sign-out").send().await.status, 204);
+    refused(&ann.request("GET", "/v1/agents/me").send().await, 401, "token_expired");
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 
 use serde_json::json;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::partial::Partial;
 use crate::support::{Customer, Node};
@@ -62,7 +62,8 @@ async fn deeply_nested_toml_is_rejected_with_its_line() {
         [(node.ops(), "config", "1"), (node.ops(), "responses", "0"), (node.staff(), "responses", "0")];
     for (base, path, version) in targets {
         for text in &nested {
-            let request = ask("PUT", &format!("{base}/v1/{path}")).bearer(KEY).header("if-match", version);
+            let request =
+                http_request("PUT", &format!("{base}/v1/{path}")).bearer(KEY).header("if-match", version);
             let answer = request.text(format!("# {}\n{text}", "[.".repeat(200))).send().await;
             let is_explained = answer.text.contains(":2: ") && answer.text.contains("more than 80 levels");
             assert!(answer.status == 422 && is_explained, "{path}: {}", answer.text);

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
@@ -65,7 +65,7 @@ async fn a_stalled_reader_is_disconnected_and_resumes_without_loss() {
     }
     let all: Vec<u64> = customer.events().await.iter().filter_map(|event| event["seq"].as_u64()).collect();
     assert_eq!(seen, all, "expected every event once and in order");
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(metrics.contains("holdfast_shed_total{reason=\"slow_reader\"} 1"), "{metrics}");
     println!("the reader was disconnected after {} of {} events, and then resumed", before, last);
 }

@@ -6,7 +6,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpSocket, TcpStream};
 
 use crate::support::customer::texts;
-use crate::support::http::{ask, sse_events};
+use crate::support::http::{http_request, sse_events};
 use crate::support::large::{self, TEXT_BYTES};
 use crate::support::socket::Next;
 use crate::support::wait::until;
@@ -23,11 +23,14 @@ async fn read_all(node: &Node, customer: &Customer, is_gms: bool) -> (usize, usi
     let mut largest = 0;
     loop {
         let request = if is_gms {
-            ask("POST", &format!("{}/genesys/2/chat/bulk/{}/refresh", node.public(), customer.session))
-                .header("content-type", "application/x-www-form-urlencoded")
-                .text(format!("secureKey={}&transcriptPosition={}", customer.token, seen + 1))
+            http_request(
+                "POST",
+                &format!("{}/genesys/2/chat/bulk/{}/refresh", node.public(), customer.session),
+            )
+            .header("content-type", "application/x-www-form-urlencoded")
+            .text(format!("secureKey={}&transcriptPosition={}", customer.token, seen + 1))
         } else {
-            customer.ask("GET", &format!("/events?from={seen}&limit=500"))
+            customer.request("GET", &format!("/events?from={seen}&limit=500"))
         };
         let response = request.send().await;
         let page = response.good();
@@ -121,7 +124,7 @@ async fn a_full_budget_disconnects_only_stalled_readers() {
         customer.send(&format!("m{round}"), "read").await.good();
         reader.message("read").await;
     }
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let count = metrics.lines().find_map(|line| line.strip_prefix("holdfast_shed_total{reason=\"unread\"} "));
     let count: usize = count.expect("evictions").parse().expect("a number");
     assert!((1..stalled.len()).contains(&count), "{count} evictions");
@@ -136,7 +139,7 @@ async fn streams_deliver_every_page_of_a_long_conversation() {
     let expected = texts(&customer.events().await);
     assert_eq!(expected.iter().filter(|text| text.len() == TEXT_BYTES).count(), 70);
 
-    let (_, _, body) = customer.ask("GET", "/events").header("accept", "text/event-stream").raw().await;
+    let (_, _, body) = customer.request("GET", "/events").header("accept", "text/event-stream").raw().await;
     assert!(texts(&sse_events(&body)) == expected, "SSE");
     let mut socket = customer.socket(0).await.expect("a socket");
     let mut events = Vec::new();

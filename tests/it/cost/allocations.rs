@@ -74,7 +74,7 @@ impl Meter {
             let (client, server) = tokio::io::duplex(1 << 16);
             let routes = self.cluster.nodes[node].staff.clone();
             tokio::spawn(axum::serve(OneConnection(Some(server)), routes).into_future());
-            let request = socket::request("http://node/v1/agents/me/ws?watches=0", &token);
+            let request = socket::upgrade_request("http://node/v1/agents/me/ws?watches=0", &token);
             let (mut desk, _) = tokio_tungstenite::client_async(request, client).await.expect("a socket");
             desk.send(Message::text(r#"{"op":"state","state":"ready"}"#)).await.expect("an open socket");
             tokio::spawn(async move { while let Some(Ok(_)) = desk.next().await {} });

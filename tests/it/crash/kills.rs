@@ -12,7 +12,7 @@ use holdfast::tools::history::{self, Line};
 use holdfast::tools::load::{self, Content, Credential, Options, Pace, Transport};
 
 use super::super::support::agent::PASSWORD;
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::node::{Node, Plan, center};
 use super::super::support::wait::until;
 use super::{Rng, now_millis, sleep_millis};
@@ -82,7 +82,7 @@ async fn wait_for_sends(node: &Node, count: u64) {
 }
 
 async fn acknowledged(node: &Node) -> u64 {
-    let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
     count.map_or(0, |count| count.parse().expect("a count"))
 }

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::node::{KEY, Plan, center};
 use super::super::support::wait::until;
 use super::super::support::{Agent, Customer, Node};
@@ -53,7 +53,7 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
     // Poll only the metrics, because any other request could load a session. Loading a session restarts its
     // timers, and would hide a lost timer.
     until("two timers to fire", || async {
-        let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let fired = page.lines().find_map(|line| line.strip_prefix("holdfast_timers_fired_total "));
         fired.and_then(|fired| fired.parse::<f64>().ok()).filter(|fired| *fired >= 2.0)
     })
@@ -80,7 +80,7 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
 async fn event(node: &Node, session: &str, wanted: impl Fn(&Value) -> bool) -> Value {
     let url = format!("{}/v1/sessions/{session}/transcript", node.staff());
     until("an event", || async {
-        let transcript = ask("GET", &url).bearer(KEY).send().await.good();
+        let transcript = http_request("GET", &url).bearer(KEY).send().await.good();
         transcript["events"].as_array().and_then(|events| events.iter().find(|event| wanted(event)).cloned())
     })
     .await

@@ -12,7 +12,7 @@ use holdfast::store::rows::{Batch, Mutation, Rows, Table};
 use holdfast::types::{JournalId, Seq, SessionId};
 
 use super::super::support::customer::texts;
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::wait::until;
 use super::super::support::{Customer, Node};
 
@@ -79,7 +79,7 @@ async fn check_isolation(poison: Poison, unsure: usize) {
             "{poison:?}: {}",
             refused.text
         );
-        let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
         assert!(page.lines().any(|line| line == "holdfast_sessions_quarantined 1"), "{poison:?}: {page}");
         let seen = until("the published events", || async {
             let seen = victim.events().await;

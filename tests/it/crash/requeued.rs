@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast::tools::load::{self, Content, Options, Pace};
 
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::node::{KEY, Plan, center};
 use super::super::support::wait::until;
 use super::kills;
@@ -52,7 +52,8 @@ async fn a_repeated_run_makes_its_agent_ready_again() {
         let report = load::run(options).await.expect("the load was played");
         assert!(report.verdict.is_ok(), "{}", report.verdict);
         until("the agent to be unavailable", || async {
-            let board = ask("GET", &format!("{}/v1/board", node.staff())).bearer(KEY).send().await.good();
+            let board =
+                http_request("GET", &format!("{}/v1/board", node.staff())).bearer(KEY).send().await.good();
             let mut agents = board["agents"].as_array()?.iter();
             agents.any(|row| row["agent"] == "ann" && row["state"] == "not_ready").then_some(())
         })

@@ -25,21 +25,21 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     assert!(restored.status.success(), "{restored:?}");
     node.start_again().await;
 
-    let refused = customer.ask("GET", &format!("/events?from={lost}")).send().await;
+    let refused = customer.request("GET", &format!("/events?from={lost}")).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (409, "rewound"), "{}", refused.text);
     let mut socket = customer.socket(lost).await.expect("a socket");
     let code = socket.find(|frame| frame["refused"]["code"].as_str().map(ToOwned::to_owned)).await;
     assert_eq!((code.as_str(), socket.end().await), ("rewound", 4000));
     let next = |after: u64| json!({"id": "m3", "text": "after the restore", "after": after});
-    let refused = customer.ask("POST", "/messages").json(&next(lost)).send().await;
+    let refused = customer.request("POST", "/messages").json(&next(lost)).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (409, "rewound"), "{}", refused.text);
-    let refused = created_after_backup.ask("GET", "/events?from=1").send().await;
+    let refused = created_after_backup.request("GET", "/events?from=1").send().await;
     assert_eq!((refused.status, refused.code().as_str()), (404, "no_session"), "{}", refused.text);
 
     // Read the conversation from the beginning, as a client must after the `rewound` error.
     let mut socket = customer.socket(0).await.expect("a socket");
     socket.message("before the backup").await;
-    assert_eq!(customer.ask("POST", "/messages").json(&next(0)).send().await.good()["repeated"], false);
+    assert_eq!(customer.request("POST", "/messages").json(&next(0)).send().await.good()["repeated"], false);
     socket.message("after the restore").await;
     assert_eq!(customer.send("m1", "before the backup").await.good()["repeated"], true);
     let stored = texts(&customer.events().await);

@@ -11,7 +11,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tower::ServiceExt as _;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::in_process::InProcess;
 use crate::support::node::{Plan, holdfast, run};
 use crate::support::wait::until;
@@ -45,7 +45,7 @@ async fn open_sockets_and_long_polls_do_not_delay_shutdown() {
     let customer = Customer::create(&node, "support").await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.socket().await.expect("a socket");
-    let poll = customer.ask("GET", "/events?from=1000&wait=60").maybe();
+    let poll = customer.request("GET", "/events?from=1000&wait=60").maybe();
     let stop = async {
         desk.find(|frame| frame.get("agent").map(|_| ())).await;
         node.stop().await.code()
@@ -58,11 +58,11 @@ async fn open_sockets_and_long_polls_do_not_delay_shutdown() {
 async fn streams_and_polls_are_told_to_resume_before_the_listener_closes() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    let events = customer.ask("GET", "/events?from=0").header("accept", "text/event-stream");
+    let events = customer.request("GET", "/events?from=0").header("accept", "text/event-stream");
     let mut stream = events.open().await;
     let mut received = String::from_utf8_lossy(&stream.part().await).into_owned();
     let last = customer.events().await.last().and_then(|event| event["seq"].as_u64()).expect("a seq");
-    let poll = customer.ask("GET", &format!("/events?from={last}&wait=60")).send();
+    let poll = customer.request("GET", &format!("/events?from={last}&wait=60")).send();
     let stop = async {
         node.signal(Signal::TERM);
         while !received.contains("event: resume") {
@@ -141,17 +141,17 @@ impl KeepAlive {
 #[tokio::test]
 async fn probes_report_draining_before_the_listeners_close() {
     let mut node = Plan::new().set("HOLDFAST_STOP__NOTICE", "20s").start().await;
-    assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
+    assert_eq!(http_request("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
     node.signal(Signal::TERM);
     let url = format!("{}/readyz", node.ops());
     until("readiness to end", || async {
-        let answer = ask("GET", &url).send().await;
+        let answer = http_request("GET", &url).send().await;
         (answer.status == 503 && answer.json()["phase"] == "draining").then_some(())
     })
     .await;
     // The node keeps serving for `stop.notice` after the signal.
     Customer::create(&node, "support").await.send("m1", "still served").await.good();
-    assert_eq!(ask("GET", &format!("{}/livez", node.ops())).send().await.status, 200);
+    assert_eq!(http_request("GET", &format!("{}/livez", node.ops())).send().await.status, 200);
     // A second signal stops the node immediately.
     node.signal(Signal::INT);
     assert_eq!(node.ended().await.code(), Some(130));

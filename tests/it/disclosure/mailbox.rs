@@ -9,7 +9,7 @@ use super::mocks::{DELETED, Email};
 use super::run::Run;
 use super::variables::Draft;
 use crate::access::scene::Response;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 
 /// The folders that the channels read.
@@ -61,7 +61,7 @@ impl Run {
         if self.mocks.state.lock().mailbox[position].folder != "Review" {
             return false;
         }
-        let metrics = ask("GET", &format!("{}/metrics", self.node.ops())).send().await.text;
+        let metrics = http_request("GET", &format!("{}/metrics", self.node.ops())).send().await.text;
         let counts =
             metrics.lines().filter(|it| it.starts_with("holdfast_email_review") && it.contains("spam"));
         let count = counts.filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum();

@@ -9,7 +9,7 @@ use super::lines::{Line, OUTPUTS};
 use super::oracle::{Conversation, Reader};
 use super::run::Run;
 use crate::access::scene::Response;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 
 /// Agents, the supervisor and others. A random member of each group reads each line.
@@ -52,7 +52,7 @@ impl Run {
             close.json(&json!({})).send().await;
         }
         until("all deliveries", || async {
-            let metrics = ask("GET", &format!("{}/metrics", self.node.ops())).send().await.text;
+            let metrics = http_request("GET", &format!("{}/metrics", self.node.ops())).send().await.text;
             let mut pending = metrics.lines().filter(|line| line.starts_with("holdfast_deliveries_pending"));
             // Resume emails and notifications wait for the customer's absence.
             pending

@@ -16,7 +16,7 @@ use super::variables::Draft;
 use crate::access::scene::{self, Response};
 use crate::api::outbound::SECRET;
 use crate::support::agent::{PASSWORD, PASSWORD_HASH};
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::Plan;
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
@@ -261,8 +261,8 @@ impl Run {
         }
     }
 
-    pub fn observer(&self, method: &str, path: &str) -> Ask {
-        ask(method, &format!("{}{path}", self.node.staff())).bearer(&self.tokens["observer"])
+    pub fn observer(&self, method: &str, path: &str) -> HttpRequest {
+        http_request(method, &format!("{}{path}", self.node.staff())).bearer(&self.tokens["observer"])
     }
 
     /// Updates the model after an accepted operation, and returns the conversation that has its words.

@@ -125,7 +125,7 @@ impl Run {
         let session = &self.model.conversations[index].session;
         let [ann, robot] = ["ann", "robot"].map(|name| Agent::with_token(&self.node, &self.tokens[name]));
         let mut socket = robot.ready().await;
-        let transfer = ann.ask("POST", &format!("/v1/sessions/{session}/transfer"));
+        let transfer = ann.request("POST", &format!("/v1/sessions/{session}/transfer"));
         transfer.json(&json!({"queue": "robots"})).send().await.good();
         robot.accept(&mut socket, session).await;
         self.observe(index).await;

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::lines::Line;
 use super::oracle::TABLE;
 use super::run::Run;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 
 const CUSTOMERS: usize = 2;
@@ -88,7 +88,7 @@ impl Run {
             ),
             "erasure" => self.last_erasure.clone()?,
             "run" => {
-                let request = ask("POST", &format!("{}/v1/admin/records/runs", self.node.ops()));
+                let request = http_request("POST", &format!("{}/v1/admin/records/runs", self.node.ops()));
                 let run =
                     request.bearer(&self.tokens["observer"]).json(&json!({"action": "export"})).send().await;
                 run.good()["run"].as_str()?.to_owned()

@@ -14,7 +14,7 @@ use super::formats::flipped;
 use crate::files::copies;
 use crate::restore::command;
 use crate::restore::story::{chat, closed_chat, contact_of, erase, get, text};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::Plan;
 use crate::support::{Customer, Node};
 
@@ -72,9 +72,9 @@ async fn the_download_of_a_damaged_file_fails() {
     let node = encrypted(Plan::new()).start().await;
     let customer = Customer::create(&node, "support").await;
     let content = "0123456789".repeat(20_000);
-    let sent = customer.ask("POST", "/files?name=a.txt").text(content.clone()).send().await.good();
-    let link = customer.ask("GET", &format!("/files/{}", sent["seq"])).send().await.good();
-    let download = || ask("GET", &format!("{}{}", node.public(), text(&link["url"])));
+    let sent = customer.request("POST", "/files?name=a.txt").text(content.clone()).send().await.good();
+    let link = customer.request("GET", &format!("/files/{}", sent["seq"])).send().await.good();
+    let download = || http_request("GET", &format!("{}{}", node.public(), text(&link["url"])));
     assert!(download().send().await.text == content);
     assert!(download().header("range", "bytes=65530-").send().await.text == content[65_530..]);
     let file = copies(&node.data().join("files")).remove(0);

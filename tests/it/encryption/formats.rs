@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast::store::contract::{self as journal_contract, sizes, takeovers};
-use holdfast::store::rows::contract::{self, Ground, put, put_at, row, whole};
+use holdfast::store::rows::contract::{self, Fixture, put, put_at, row, whole};
 use holdfast::store::rows::doubles::{Faulty, Memory};
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows, Table};
@@ -20,15 +20,15 @@ use super::key;
 const SESSION: SessionId = SessionId([3; 16]);
 const CHUNK: usize = 64 * 1024;
 
-fn ground(store: Arc<dyn Rows>) -> Ground {
-    Ground { rows: Encrypted::around(store, Some(RowCipher::new(&key(1)))), salt: String::new() }
+fn fixture(store: Arc<dyn Rows>) -> Fixture {
+    Fixture { rows: Encrypted::around(store, Some(RowCipher::new(&key(1)))), salt: String::new() }
 }
 
 #[tokio::test]
 async fn the_contract_of_a_store_holds_through_the_wrapper() {
     let directory = tempfile::tempdir().unwrap();
     let store = embedded::open(Options { reserve_bytes: 0, ..Options::new(directory.path()) }).unwrap();
-    contract::all(&ground(store)).await;
+    contract::all(&fixture(store)).await;
 }
 
 #[tokio::test]
@@ -39,10 +39,10 @@ async fn takeovers_make_the_same_calls_with_encryption() {
         let options = Options { reserve_bytes: 0, ..Options::new(directory.path()) };
         let store = Arc::new(Faulty::new(embedded::open(options).unwrap()));
         let rows = Encrypted::around(store.clone(), cipher);
-        let ground = journal_contract::Ground::on(rows, false).await;
-        takeovers::adopts(&ground.corner(1)).await;
-        takeovers::checkpoints(&ground.corner(2)).await;
-        sizes::across_segments(&ground.corner(3)).await;
+        let fixture = journal_contract::Fixture::on(rows, false).await;
+        takeovers::adopts(&fixture.case(1)).await;
+        takeovers::checkpoints(&fixture.case(2)).await;
+        sizes::across_segments(&fixture.case(3)).await;
         calls.push([store.take_reads().len(), store.written().len(), store.fence_checks(), store.swaps()]);
     }
     assert_eq!(calls[0], calls[1]);
@@ -51,10 +51,10 @@ async fn takeovers_make_the_same_calls_with_encryption() {
 #[tokio::test]
 async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
     let store = Arc::new(Memory::default());
-    let ground = ground(store.clone());
+    let fixture = fixture(store.clone());
     let at = (Bytes::from("ab"), Bytes::from("c"));
     let value = Bytes::from("value");
-    ground.write(vec![put(Table::Config, &at.0, &at.1, &value)]).await;
+    fixture.write(vec![put(Table::Config, &at.0, &at.1, &value)]).await;
     let stored = store.table(Table::Config)[&at].1.clone();
     let other = |number, table, partition: &str, clustering: &str| {
         RowCipher::new(&key(number)).encrypt((table, partition.as_bytes(), clustering.as_bytes()), &value)
@@ -71,20 +71,20 @@ async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
     for damaged in altered.chain(moved) {
         store.damage(Table::Config, &at, Some(damaged));
         let slice = whole(Table::Config, &at.0);
-        assert!(ground.rows.read(slice.clone()).await.unwrap_err().is_damage());
-        assert!(ground.rows.read_all_replicas(slice).await.unwrap_err().is_damage());
-        assert!(ground.rows.compare_and_set(Table::Config, at.clone(), None, value.clone()).await.is_err());
+        assert!(fixture.rows.read(slice.clone()).await.unwrap_err().is_damage());
+        assert!(fixture.rows.read_all_replicas(slice).await.unwrap_err().is_damage());
+        assert!(fixture.rows.compare_and_set(Table::Config, at.clone(), None, value.clone()).await.is_err());
     }
 }
 
 #[tokio::test]
 async fn the_larger_sms_cursor_wins_at_equal_timestamps() {
-    let ground = ground(Arc::new(Memory::default()));
+    let fixture = fixture(Arc::new(Memory::default()));
     let partition = Bytes::from("sms\0cursor");
-    ground
+    fixture
         .write((0..=255).map(|hour| put_at(Table::SmsParts, &partition, SMS_CURSOR, (&[hour], 1))).collect())
         .await;
-    assert_eq!(ground.rows_of(Table::SmsParts, &partition).await, [row(SMS_CURSOR, &[255])]);
+    assert_eq!(fixture.rows_of(Table::SmsParts, &partition).await, [row(SMS_CURSOR, &[255])]);
 }
 
 pub(super) fn flipped(bytes: &[u8], at: usize) -> Vec<u8> {

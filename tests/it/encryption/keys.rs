@@ -15,7 +15,7 @@ use crate::restore::command;
 use crate::restore::story::{chat, get};
 use crate::support::Node;
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, holdfast, run};
 use crate::support::wait::until;
 
@@ -93,7 +93,7 @@ async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
 async fn readiness(process: &Process, expected: &str) {
     let url = format!("http://{}/readyz", process.listeners.ops);
     until(expected, || async {
-        let response = ask("GET", &url).maybe().await?;
+        let response = http_request("GET", &url).maybe().await?;
         (response.text.contains(expected) && (response.status == 200) == (expected == "ready")).then_some(())
     })
     .await;

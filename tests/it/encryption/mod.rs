@@ -52,7 +52,7 @@ async fn exposed(plan: Plan) -> (Vec<&'static str>, usize) {
     let mut node = plan.center(&(center() + &service)).set("HOLDFAST_SEARCH__INDEX", "false").start().await;
     closed_chat(&node, "qzclosed").await;
     let (customer, _) = chat(&node, "support", "qzopen").await;
-    customer.ask("POST", "/files?name=qzname.txt").text("qzfile").send().await.good();
+    customer.request("POST", "/files?name=qzname.txt").text("qzfile").send().await.good();
     node.admin("POST", "/v1/response-files").text("qzlibrary").send().await.good();
     let notes = format!("contacts/{}/notes", contact_of(&node, &customer.session).await);
     post(&node, &notes, json!({"id": "n1", "text": "qznote"})).await.good();

@@ -58,8 +58,8 @@ async fn wait_for_hits(node: &Node, total: u64) {
 async fn chat(node: &Node) -> (String, u64) {
     let customer = Customer::create(node, "support").await;
     let seq = customer.send("m1", WORD).await.good()["seq"].as_u64().expect("a seq");
-    customer.ask("POST", "/files?name=a.txt").text(WORD).send().await.good();
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/files?name=a.txt").text(WORD).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     let path = format!("sessions/{}", customer.session);
     until("the stop", || async { (get(node, &path).await.json()["state"] == "stopped").then_some(()) }).await;
     wait_for_hits(node, 1).await;

@@ -64,8 +64,8 @@ async fn a_response_file_is_stored_without_permission_to_list() {
 async fn a_deleted_file_gets_no_link_and_a_retry_removes_its_content() {
     let (node, bucket) = node_with_bucket().await;
     let customer = Customer::create(&node, "support").await;
-    let sent = customer.ask("POST", "/files?name=a.txt").text("My passport").send().await.good();
-    let file = |method| customer.ask(method, &format!("/files/{}", sent["seq"])).send();
+    let sent = customer.request("POST", "/files?name=a.txt").text("My passport").send().await.good();
+    let file = |method| customer.request(method, &format!("/files/{}", sent["seq"])).send();
     file("GET").await.good();
     bucket.lock().denies_deletes = true;
     assert_eq!(file("DELETE").await.code(), "files_away");
@@ -94,10 +94,11 @@ async fn a_file_that_clamd_skips_is_neither_scanned_nor_malware() {
         Plan::new().set("HOLDFAST_FILES__SCANNER", &clamd.local_addr().expect("an address").to_string());
     let node = plan.center(&(center() + lenient)).start().await;
     let upload = async |customer: &Customer| {
-        tokio::join!(customer.ask("POST", "/files?name=a.txt").text("text").send(), skip_one_file(&clamd)).0
+        tokio::join!(customer.request("POST", "/files?name=a.txt").text("text").send(), skip_one_file(&clamd))
+            .0
     };
     assert_eq!(upload(&Customer::create(&node, "support").await).await.code(), "file_too_large");
     let customer = Customer::create(&node, "lenient").await;
     let path = format!("/files/{}", upload(&customer).await.good()["seq"]);
-    assert_eq!(customer.ask("GET", &path).send().await.good()["scanned"], false);
+    assert_eq!(customer.request("GET", &path).send().await.good()["scanned"], false);
 }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use super::support::http::ask;
+use super::support::http::http_request;
 use super::support::node::Plan;
 use super::support::{Agent, Customer, Node, Socket};
 
@@ -44,25 +44,25 @@ async fn served(node: &Node) -> (Customer, Agent, Socket) {
 async fn exchange_files(node: &Node) {
     let (customer, ann, mut desk) = served(node).await;
     let sent = photo(2_500_000);
-    let upload = || customer.ask("POST", "/files?id=p1&name=the+lid.png").text_body(sent.clone());
+    let upload = || customer.request("POST", "/files?id=p1&name=the+lid.png").text_body(sent.clone());
     let first = upload().send().await.good();
     let shown = desk.find(|frame| (frame["event"]["kind"] == "file").then(|| frame["event"].clone())).await;
     assert_eq!((&shown["name"], &shown["mime"]), (&json!("the lid.png"), &json!("image/png")), "{shown}");
     assert_eq!((&shown["bytes"], &shown["here"]), (&json!(2_500_000), &json!(true)), "{shown}");
 
     let path = format!("/v1/sessions/{}/files/{}", customer.session, shown["seq"]);
-    let link = ann.ask("GET", &path).send().await.good();
+    let link = ann.request("GET", &path).send().await.good();
     let url = format!("{}{}", node.staff(), link["url"].as_str().expect("a path"));
-    let (status, headers, bytes) = ask("GET", &url).raw().await;
+    let (status, headers, bytes) = http_request("GET", &url).raw().await;
     assert!(status == 200 && bytes == sent, "{status}, {} bytes", bytes.len());
     assert!(headers["content-disposition"].as_bytes().starts_with(b"inline; "));
     assert!(headers["content-security-policy"].as_bytes().starts_with(b"sandbox"));
     assert_eq!(headers["x-content-type-options"], "nosniff");
-    let part = ask("GET", &url).header("range", "bytes=1048570-1048590").raw().await;
+    let part = http_request("GET", &url).header("range", "bytes=1048570-1048590").raw().await;
     assert!(part.0 == 206 && part.2 == sent[1_048_570..=1_048_590]);
     // The download link also works on the public listener. An altered link is rejected.
-    assert_eq!(ask("GET", &url.replace(&node.staff(), &node.public())).raw().await.0, 200);
-    assert_eq!(ask("GET", &format!("{url}x")).send().await.code(), "link_over");
+    assert_eq!(http_request("GET", &url.replace(&node.staff(), &node.public())).raw().await.0, 200);
+    assert_eq!(http_request("GET", &format!("{url}x")).send().await.code(), "link_over");
 
     let repeated = upload().send().await.good();
     assert_eq!((&repeated["seq"], &repeated["repeated"]), (&first["seq"], &json!(true)));
@@ -70,22 +70,22 @@ async fn exchange_files(node: &Node) {
 
     // The agent uploads two files. Only staff may see the second file.
     let to = |query: &str| format!("/v1/sessions/{}/files?{query}", customer.session);
-    ann.ask("POST", &to("name=form.txt")).text("Please sign here.").send().await.good();
+    ann.request("POST", &to("name=form.txt")).text("Please sign here.").send().await.good();
     let hidden =
-        ann.ask("POST", &to("name=notes.txt&audience=staff")).text("Check them.").send().await.good();
+        ann.request("POST", &to("name=notes.txt&audience=staff")).text("Check them.").send().await.good();
     let events = customer.events().await;
     let names: Vec<_> = files(&events).iter().map(|event| event["name"].clone()).collect();
     assert_eq!(names, ["the lid.png", "form.txt"], "the customer must not see the staff's file");
-    let link = customer.ask("GET", &format!("/files/{}", hidden["seq"])).send().await;
+    let link = customer.request("GET", &format!("/files/{}", hidden["seq"])).send().await;
     assert_eq!(link.code(), "no_file", "{}", link.text);
     let stranger = Customer::create(node, "support").await;
-    let other = ask("GET", &format!("{}{path}", node.public())).bearer(&stranger.token).send().await;
+    let other = http_request("GET", &format!("{}{path}", node.public())).bearer(&stranger.token).send().await;
     assert_eq!(other.code(), "wrong_session");
 
-    assert_eq!(customer.ask("DELETE", &format!("/files/{}", first["seq"])).send().await.status, 204);
+    assert_eq!(customer.request("DELETE", &format!("/files/{}", first["seq"])).send().await.status, 204);
     desk.find(|frame| (frame["event"]["type"] == "file_gone").then_some(())).await;
-    assert_eq!(ann.ask("GET", &path).send().await.code(), "file_gone");
-    assert_eq!(ask("GET", &url).send().await.code(), "file_gone");
+    assert_eq!(ann.request("GET", &path).send().await.code(), "file_gone");
+    assert_eq!(http_request("GET", &url).send().await.code(), "file_gone");
 }
 
 #[tokio::test]
@@ -107,7 +107,7 @@ async fn files_can_be_kept_in_the_store() {
     exchange_files(&node).await;
     let scan = [b"%PDF-1.7\n".as_slice(), &vec![0; 12 << 20]].concat();
     let customer = Customer::create(&node, "support").await;
-    customer.ask("POST", "/files?name=scan.pdf").text_body(scan).send().await.good();
+    customer.request("POST", "/files?name=scan.pdf").text_body(scan).send().await.good();
 }
 
 #[tokio::test]
@@ -118,9 +118,10 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
     assert!(center.contains(files));
     let node = Plan::new().center(&center).start().await;
     let customer = Customer::create(&node, "support").await;
-    let send =
-        |name: &str, bytes: Vec<u8>| customer.ask("POST", &format!("/files?name={name}")).text_body(bytes);
-    let limits = customer.ask("GET", "/files").send().await.good();
+    let send = |name: &str, bytes: Vec<u8>| {
+        customer.request("POST", &format!("/files?name={name}")).text_body(bytes)
+    };
+    let limits = customer.request("GET", "/files").send().await.good();
     assert_eq!((&limits["allowed"], &limits["largest"]), (&json!(true), &json!(1 << 20)));
 
     // Announce 2 GiB without sending a body.
@@ -139,7 +140,7 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
     assert_eq!(send("a.png", b"MZ\x90\0\x03\0\0\0 a program".to_vec()).send().await.code(), "file_type");
     assert_eq!(send("a.png", Vec::new()).send().await.code(), "malformed_field");
     let named = json!({"kind": "file", "file": "crm:1", "name": "a", "bytes": 1, "mime": "text/plain"});
-    let named = customer.ask("POST", "/notices").json(&named).send().await;
+    let named = customer.request("POST", "/notices").json(&named).send().await;
     assert_eq!(named.code(), "not_allowed", "with file limits, only integrations may send file notices");
     send("/storage/camera/1.png", photo(500)).send().await.good();
     assert_eq!(self::files(&customer.events().await)[0]["name"], "1.png");
@@ -147,7 +148,8 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
         let refused = send(name, photo(500)).send().await;
         assert!(refused.status == 422 && refused.text.contains("is a path"), "{name}: {}", refused.text);
     }
-    let stored = ask("GET", &format!("{}/v1/files/..%2F..%2Fcenter.toml", node.public())).send().await;
+    let stored =
+        http_request("GET", &format!("{}/v1/files/..%2F..%2Fcenter.toml", node.public())).send().await;
     assert_eq!(stored.code(), "link_over");
     let last = |bytes| send("bill+3/2026...png&id=last", photo(bytes)).send();
     assert_eq!(last(500).await.good()["repeated"], false);
@@ -177,7 +179,7 @@ async fn an_upload_interrupted_by_a_kill_is_invisible_and_can_be_retried() {
     node.kill();
     node.start_again().await;
     assert_eq!(files(&customer.events().await).len(), 0);
-    let upload = || customer.ask("POST", "/files?id=p1&name=a.png").text_body(sent.clone());
+    let upload = || customer.request("POST", "/files?id=p1&name=a.png").text_body(sent.clone());
     assert_eq!(upload().send().await.good()["repeated"], false);
     node.kill();
     node.start_again().await;

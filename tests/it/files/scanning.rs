@@ -71,7 +71,7 @@ async fn a_container_is_rejected_if_the_scanner_rejects_a_file_in_it() {
             Plan::new().set("HOLDFAST_FILES__SCANNER", &address).center(&(center() + service)).start().await;
         let customer = Customer::create(&node, "any").await;
         let upload = |name: &str, content: Vec<u8>| {
-            customer.ask("POST", &format!("/files?name={name}")).text_body(content).send()
+            customer.request("POST", &format!("/files?name={name}")).text_body(content).send()
         };
         for (name, content) in containers(INFECTED) {
             assert_eq!(upload(name, content).await.code(), "file_harmful", "{name}");
@@ -79,7 +79,7 @@ async fn a_container_is_rejected_if_the_scanner_rejects_a_file_in_it() {
         assert!(copies(&node.data().join("files")).is_empty(), "a rejected container must leave no file");
         for (name, content) in containers(b"A letter") {
             let path = format!("/files/{}", upload(name, content).await.good()["seq"]);
-            assert_eq!(customer.ask("GET", &path).send().await.good()["scanned"], true, "{name}");
+            assert_eq!(customer.request("GET", &path).send().await.good()["scanned"], true, "{name}");
         }
     };
     // This scanner unpacks nothing, so it finds the virus only in the file itself.

@@ -86,13 +86,13 @@ async fn files_are_recognized_as_programs_save_them() {
     let node = Plan::new().center(&(center() + "\n[service.support.files]\ncount = 100\n")).start().await;
     let customer = Customer::create(&node, "support").await;
     for (name, content, expected) in documents().into_iter().chain(texts_and_media()) {
-        let answer = customer.ask("POST", &format!("/files?name={name}")).text_body(content).send().await;
+        let answer = customer.request("POST", &format!("/files?name={name}")).text_body(content).send().await;
         if expected == REJECTED {
             assert_eq!(answer.code(), REJECTED, "{name}");
             continue;
         }
         assert_eq!(answer.status, 200, "{name}: {}", answer.text);
-        let link = customer.ask("GET", &format!("/files/{}", answer.json()["seq"])).send().await.good();
+        let link = customer.request("GET", &format!("/files/{}", answer.json()["seq"])).send().await.good();
         assert_eq!(link["mime"], expected, "{name}");
     }
 }
@@ -107,8 +107,9 @@ async fn a_saved_email_is_rejected_with_any_of_its_files() {
     let program = email("a.exe", "TVqQAAMAAAAEAAAA");
     let node = Plan::new().start().await;
     let customer = Customer::create(&node, "support").await;
-    let upload =
-        async |content: Vec<u8>| customer.ask("POST", "/files?name=a.eml").text_body(content).send().await;
+    let upload = async |content: Vec<u8>| {
+        customer.request("POST", "/files?name=a.eml").text_body(content).send().await
+    };
     upload(email("a.pdf", "JVBERi0xLjcK").into_bytes()).await.good();
     for content in [
         utf16(&format!("\u{feff}{program}"), u16::to_le_bytes),

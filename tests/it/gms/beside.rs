@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use axum::body::Bytes;
 use axum::http::{HeaderMap, StatusCode, Uri};
 
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::node::{Plan, center};
 use super::{check, post};
 
@@ -43,7 +43,7 @@ async fn foreign_requests_are_forwarded_unchanged() {
     // Holdfast did not issue this `secureKey`, so the request must be forwarded. Parsing and re-encoding
     // would change this body, so the test can detect whether the body is forwarded byte for byte.
     let body = "secureKey=4ee1aaaa1c343c8e&message=a+b%20c&&userId=0075";
-    let sent = ask("POST", &format!("{base}/2/chat/support/0001/send?x=1"))
+    let sent = http_request("POST", &format!("{base}/2/chat/support/0001/send?x=1"))
         .header("content-type", "application/x-www-form-urlencoded")
         .header("apikey", "k")
         .text(body);
@@ -53,11 +53,11 @@ async fn foreign_requests_are_forwarded_unchanged() {
     assert_eq!((uri.as_str(), &forwarded[..]), ("/old/2/chat/support/0001/send?x=1", body.as_bytes()));
     assert_eq!(headers.get("apikey").and_then(|key| key.to_str().ok()), Some("k"));
     assert_eq!(
-        ask("GET", &format!("{base}/1/service/callback")).send().await.status,
+        http_request("GET", &format!("{base}/1/service/callback")).send().await.status,
         201,
         "requests to other Genesys APIs must be forwarded"
     );
-    let comet = ask("POST", &format!("{base}/cometd/connect"))
+    let comet = http_request("POST", &format!("{base}/cometd/connect"))
         .text("[{\"channel\":\"/meta/connect\",\"clientId\":\"12ab\"}]");
     assert_eq!(comet.send().await.status, 201, "the old server's CometD clients must be forwarded");
 

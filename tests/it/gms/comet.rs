@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::{Node, Socket};
 use super::{check, node, types};
 
@@ -31,7 +31,7 @@ impl Client {
     }
 
     pub async fn raw(&self, path: &str, messages: &Value) -> Value {
-        ask("POST", &format!("{}{path}", self.url)).json(messages).send().await.good()
+        http_request("POST", &format!("{}{path}", self.url)).json(messages).send().await.good()
     }
 
     pub async fn publish(&self, data: Value) {
@@ -103,14 +103,14 @@ async fn jsonp_and_websocket_transports_work() {
     let node = node().await;
     let hello = "%5B%7B%22channel%22%3A%22%2Fmeta%2Fhandshake%22%7D%5D";
     let url = format!("{}/genesys/cometd?jsonp=jQuery1&message={hello}", node.public());
-    let response = ask("GET", &url).send().await;
+    let response = http_request("GET", &url).send().await;
     assert!(
         response.kind.starts_with("text/javascript") && response.text.starts_with("/**/jQuery1([{"),
         "{}",
         response.text
     );
     assert_eq!(
-        ask("GET", &format!("{}/genesys/cometd?jsonp=alert(1)&message={hello}", node.public()))
+        http_request("GET", &format!("{}/genesys/cometd?jsonp=alert(1)&message={hello}", node.public()))
             .send()
             .await
             .status,

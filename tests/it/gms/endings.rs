@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::comet::Client;
 use super::{Chat, Plan, center, post, texts_of};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::wait::{PATIENCE, until};
 use crate::support::{Agent, Customer, Node};
@@ -67,7 +67,7 @@ async fn wait_for_end(client: &Client) {
 }
 
 async fn read_as_staff(node: &Node, path: &str) -> Value {
-    ask("GET", &format!("{}/v1/sessions/{path}", node.staff())).bearer(KEY).send().await.good()
+    http_request("GET", &format!("{}/v1/sessions/{path}", node.staff())).bearer(KEY).send().await.good()
 }
 
 /// An agent is offered the chat, replies and concludes it.
@@ -76,7 +76,7 @@ async fn serve(node: &Node, session: &str) {
     let mut desk = ann.ready().await;
     ann.accept(&mut desk, session).await;
     ann.say(&mut desk, session, ("m1", REPLY)).await;
-    ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
 }
 
 async fn assert_ended_without_survey(node: &Node, chat: &mut Chat) {
@@ -138,7 +138,7 @@ async fn the_public_leave_keeps_a_left_message_only_with_keep() {
     let node = start().await;
     for (then, stays) in [("keep", true), ("close_if_no_agent", false), ("close", false)] {
         let customer = Customer::create_with(&node, &json!({"service": "night", "text": QUESTION})).await;
-        customer.ask("POST", "/leave").json(&json!({"id": "bye", "then": then})).send().await.good();
+        customer.request("POST", "/leave").json(&json!({"id": "bye", "then": then})).send().await.good();
         let status = read_as_staff(&node, &customer.session).await;
         assert_eq!(status["state"] == "online", stays, "{then}: {status}");
     }
@@ -150,7 +150,7 @@ async fn a_draining_node_rejects_handshakes_with_a_retry_interval() {
     let url = format!("{}/genesys/cometd", node.public());
     // An open event stream keeps the node draining.
     let customer = Customer::create(&node, "support").await;
-    let events = customer.ask("GET", "/events?from=0").header("accept", "text/event-stream");
+    let events = customer.request("GET", "/events?from=0").header("accept", "text/event-stream");
     let mut stream = events.open().await;
     let mut received = String::from_utf8_lossy(&stream.part().await).into_owned();
     node.signal(Signal::TERM);
@@ -158,7 +158,8 @@ async fn a_draining_node_rejects_handshakes_with_a_retry_interval() {
         received.push_str(&String::from_utf8_lossy(&stream.part().await));
     }
 
-    let (status, headers, body) = ask("POST", &url).json(&json!({"channel": "/meta/handshake"})).raw().await;
+    let (status, headers, body) =
+        http_request("POST", &url).json(&json!({"channel": "/meta/handshake"})).raw().await;
     let replies: Value = serde_json::from_slice(&body).expect("JSON");
     assert_eq!((status, &replies[0]["successful"]), (200, &json!(false)), "{replies}");
     assert_eq!(replies[0]["advice"], json!({"reconnect": "handshake", "interval": 1000}));

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::comet::Client;
 use super::{Chat, check, node, post};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::partial::Partial;
 use crate::support::wait::until;
@@ -25,7 +25,7 @@ fn content(bytes: usize) -> String {
 }
 
 async fn send(url: &str, body: String) -> Value {
-    ask("POST", url).header(MULTIPART.0, MULTIPART.1).text(body).send().await.json()
+    http_request("POST", url).header(MULTIPART.0, MULTIPART.1).text(body).send().await.json()
 }
 
 /// `statusCode`, `chatEnded` and the error code.
@@ -65,7 +65,7 @@ async fn json_and_forms_with_too_many_values_are_rejected() {
     let node = node().await;
     let (chat, _) = Chat::begin(&node).await;
     let wide = json!(vec![json!({"": 0}); 11_000]);
-    let comet = || ask("POST", &format!("{}/genesys/cometd", node.public()));
+    let comet = || http_request("POST", &format!("{}/genesys/cometd", node.public()));
     assert_eq!(comet().json(&json!({"channel": "/meta/handshake", "ext": wide})).send().await.status, 413);
     assert_eq!(comet().text("[".repeat(10_000)).send().await.status, 400);
     let commas = json!({"channel": "/meta/handshake", "ext": "\",[{".repeat(11_000)});
@@ -180,6 +180,6 @@ async fn parsed_messages_count_against_the_budget_while_they_wait() {
     // 63 KB of text, and 7 MB once it is parsed.
     let ext = vec![json!({"": 0}); 9_000];
     let message = json!({"channel": "/service/chatV2/support", "clientId": client.id, "ext": ext});
-    let requests = (0..12).map(|_| Box::pin(ask("POST", &client.url).json(&message).send()));
+    let requests = (0..12).map(|_| Box::pin(http_request("POST", &client.url).json(&message).send()));
     assert_eq!(futures_util::future::select_all(requests).await.0.code(), "busy");
 }

@@ -13,7 +13,7 @@ use holdfast::tools::history::Side;
 use serde_json::json;
 use tokio::task::JoinSet;
 
-use super::super::support::http::ask;
+use super::super::support::http::http_request;
 use super::super::support::node::KEY;
 use super::{Chat, check, node};
 
@@ -43,7 +43,8 @@ impl Widget {
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
         let url = format!("{}/{}/{operation}", self.chat.base, self.chat.id);
         let response = loop {
-            let request = ask("POST", &url).header("content-type", "application/x-www-form-urlencoded");
+            let request =
+                http_request("POST", &url).header("content-type", "application/x-www-form-urlencoded");
             let response = request.text(body.clone()).maybe().await.map(|response| response.json());
             match response.filter(|response| response["statusCode"] == 0) {
                 Some(response) => break response,
@@ -80,7 +81,7 @@ impl Widget {
 async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
     let url = format!("{staff}/v1/sessions/{session}/messages");
     let body = json!({"id": format!("a{id}"), "text": text});
-    while ask("POST", &url)
+    while http_request("POST", &url)
         .bearer(KEY)
         .json(&body)
         .maybe()

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::comet::Client;
 use super::post;
 use crate::support::Node;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 
@@ -135,7 +135,8 @@ async fn upstream_sees_each_clients_own_credentials_and_its_failure_ends_only_th
     let handshake = json!([{"channel": "/meta/handshake", "ext": {"token": "t", "ack": false}}]);
     let mut seen = Vec::new();
     for cookie in ["BAYEUX_BROWSER=any", "other=1"] {
-        let request = ask("POST", &comet).header("cookie", cookie).header("apikey", "k").json(&handshake);
+        let request =
+            http_request("POST", &comet).header("cookie", cookie).header("apikey", "k").json(&handshake);
         let (_, headers, body) = request.raw().await;
         let replies: Value = serde_json::from_slice(&body).expect("JSON");
         let client =

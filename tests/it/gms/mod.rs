@@ -16,7 +16,7 @@ mod talk;
 
 use serde_json::{Value, json};
 
-use super::support::http::{Answer, ask};
+use super::support::http::{Answer, http_request};
 use super::support::node::{Plan, center};
 use super::support::wait::PATIENCE;
 use super::support::{Customer, Node};
@@ -80,7 +80,7 @@ fn check(response: &Value) {
 async fn post(url: &str, fields: &[(&str, &str)]) -> Answer {
     let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
     let kind = "application/x-www-form-urlencoded; charset=UTF-8";
-    ask("POST", url).header("content-type", kind).text(body).send().await
+    http_request("POST", url).header("content-type", kind).text(body).send().await
 }
 
 /// The state that a client keeps for one conversation.

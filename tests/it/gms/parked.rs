@@ -28,8 +28,8 @@ async fn parking_shows_as_the_agent_leaving_and_only_a_message_wakes_the_chat() 
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
     let path = format!("/v1/sessions/{}", chat.id);
-    let park = async || ann.ask("POST", &format!("{path}/park")).json(&json!({})).send().await.good();
-    let head = async || ann.ask("GET", &path).send().await.good()["head"].clone();
+    let park = async || ann.request("POST", &format!("{path}/park")).json(&json!({})).send().await.good();
+    let head = async || ann.request("GET", &path).send().await.good()["head"].clone();
 
     ann.accept(&mut desk, &chat.id).await;
     chat.does("refresh", &[]).await;

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::super::support::http::{Answer, ask};
+use super::super::support::http::{Answer, http_request};
 use super::super::support::node::KEY;
 use super::{Chat, check, node, post, texts_of, types};
 
@@ -74,7 +74,11 @@ pub(super) async fn upload(url: &str, key: &str, content: &str) -> Answer {
         "--b\r\ncontent-disposition: form-data; name=\"file\"; filename=\"note.txt\"\r\n\r\n{content}\r\n--b\r\n\
          content-disposition: form-data; name=\"secureKey\"\r\n\r\n{key}\r\n--b--\r\n"
     );
-    ask("POST", url).header("content-type", "multipart/form-data; boundary=b").text(body).send().await
+    http_request("POST", url)
+        .header("content-type", "multipart/form-data; boundary=b")
+        .text(body)
+        .send()
+        .await
 }
 
 /// Uploads a file to each of the two upload URLs. Also downloads and deletes the first file.
@@ -168,17 +172,20 @@ async fn errors_have_the_gms_format_and_codes() {
     assert_eq!(code(&chat.raw("send", &[]).await.good()), of(2, false, 249));
     assert_eq!(code(&chat.raw("dance", &[]).await.good()), of(2, false, 249));
     let url = format!("{}/{}/refresh", chat.base, chat.id);
-    let json = ask("POST", &url).json(&json!({"secureKey": chat.key})).send().await;
+    let json = http_request("POST", &url).json(&json!({"secureKey": chat.key})).send().await;
     assert_eq!(json.status, 415, "{}", json.text);
-    assert_eq!(ask("GET", &url).send().await.status, 405);
-    assert_eq!(ask("POST", &format!("{}/genesys/1/service/x", node.public())).send().await.status, 404);
+    assert_eq!(http_request("GET", &url).send().await.status, 405);
+    assert_eq!(
+        http_request("POST", &format!("{}/genesys/1/service/x", node.public())).send().await.status,
+        404
+    );
 }
 
 #[tokio::test]
 async fn cors_allows_credentials_from_any_origin() {
     let node = node().await;
     let url = format!("{}/genesys/2/chat/support", node.public());
-    let asked = ask("OPTIONS", &url)
+    let asked = http_request("OPTIONS", &url)
         .header("origin", "https://shop.example.com")
         .header("access-control-request-method", "POST")
         .header("access-control-request-headers", "apikey,content-type");
@@ -187,8 +194,8 @@ async fn cors_allows_credentials_from_any_origin() {
     assert_eq!(of("access-control-allow-origin"), "https://shop.example.com");
     assert_eq!(of("access-control-allow-credentials"), "true");
     assert_eq!(of("access-control-allow-headers"), "apikey,content-type");
-    let native =
-        ask("POST", &format!("{}/v1/sessions", node.public())).header("origin", "https://shop.example.com");
+    let native = http_request("POST", &format!("{}/v1/sessions", node.public()))
+        .header("origin", "https://shop.example.com");
     let native = native.headers().await;
     assert_eq!(native.get("access-control-allow-origin").and_then(|value| value.to_str().ok()), Some("*"));
     assert!(
@@ -207,7 +214,8 @@ async fn event_attributes_are_masked_and_can_link_a_quick_reply_to_its_question(
     assert_eq!(sent["messages"][0]["eventAttributes"], json!({"order": {"card": "************1111"}}));
 
     let content = json!({"type": "quick_replies", "items": [{"id": "y", "title": "Yes"}]});
-    let question = ask("POST", &format!("{}/v1/sessions/{}/messages", node.staff(), chat.id)).bearer(KEY);
+    let question =
+        http_request("POST", &format!("{}/v1/sessions/{}/messages", node.staff(), chat.id)).bearer(KEY);
     let asked = question.json(&json!({"text": "Sure?", "content": content})).send().await.good();
     let index = chat.await_event("Message").await["messages"][0]["index"].to_string();
     let related = json!({"general-properties": {"related-event-id": index}});

@@ -33,7 +33,7 @@ async fn the_client_receives_messages_and_typing_and_its_chat_survives_a_crash()
     node.kill();
     node.start_again().await;
     check_retries(&node, &mut chat, before).await;
-    let ended = ann.ask("POST", &format!("/v1/sessions/{}/close", chat.id)).json(&json!({})).send().await;
+    let ended = ann.request("POST", &format!("/v1/sessions/{}/close", chat.id)).json(&json!({})).send().await;
     ended.good();
     let over = chat.does("refresh", &[]).await;
     assert_eq!(over["chatEnded"], true, "{over}");
@@ -44,7 +44,7 @@ async fn the_client_receives_messages_and_typing_and_its_chat_survives_a_crash()
 async fn choices(ann: &Agent, chat: &mut Chat) {
     let items = json!([{"id": "y", "title": "Yes"}, {"id": "n", "title": "No"}]);
     let asked = json!({"text": "Today?", "content": {"type": "quick_replies", "items": items}});
-    ann.ask("POST", &format!("/v1/sessions/{}/messages", chat.id)).json(&asked).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{}/messages", chat.id)).json(&asked).send().await.good();
     let response = chat.does("refresh", &[]).await;
     let shown = &response["messages"][0]["eventAttributes"]["structured-content"]["genesys-chat"]["content"];
     let shown: Value =

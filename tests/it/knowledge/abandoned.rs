@@ -53,7 +53,7 @@ async fn at_night_an_unconfirmed_question_is_queued_with_the_switch_and_in_a_flo
 async fn only_a_confirmed_answer_is_contained_and_only_a_missing_one_is_listed() {
     let node = start("").await;
     for messages in [&["zebra"][..], &[QUESTION], &[QUESTION, "1"]] {
-        dialog(&node, messages).await.ask("POST", "/close").json(&json!({})).send().await.good();
+        dialog(&node, messages).await.request("POST", "/close").json(&json!({})).send().await.good();
     }
     dialog(&node, &[QUESTION, "1"]).await.send("last", "Yes").await.good();
     let sue = Agent::sign_in(&node, "sue").await;

@@ -61,17 +61,19 @@ async fn a_supervisor_changes_only_the_articles_of_their_units() {
     for (id, unit, status) in
         [("own", "demo", 200), ("own", "other", 403), ("returns", "demo", 403), ("foreign", "demo", 403)]
     {
-        let request = sam.ask("PUT", &format!("/v1/knowledge/articles/{id}")).header("if-match", "*");
+        let request = sam.request("PUT", &format!("/v1/knowledge/articles/{id}")).header("if-match", "*");
         assert_eq!(
             request.json(&json!({"title": "A", "text": "B", "units": [unit]})).send().await.status,
             status
         );
     }
     let body = files(&[("a.csv", "title,text,units\nNew,Text,demo")], true);
-    sam.ask("POST", "/v1/knowledge/import").header("if-match", "2").json(&body).send().await.good();
+    sam.request("POST", "/v1/knowledge/import").header("if-match", "2").json(&body).send().await.good();
     assert_eq!(ids(&node).await, json!(["foreign", "internal", "new", "returns", "shipping"]));
     for path in ["articles", "articles/foreign", "export", "export?version=1"] {
-        assert!(!sam.ask("GET", &format!("/v1/knowledge/{path}")).send().await.text.contains("SECRET unit"));
+        assert!(
+            !sam.request("GET", &format!("/v1/knowledge/{path}")).send().await.text.contains("SECRET unit")
+        );
     }
 }
 

@@ -66,10 +66,10 @@ async fn messages_transfers_and_wrap_up_finish_while_the_model_hangs() {
         let request = hung.accept().await.unwrap();
         ann.say(&mut first, &customer.session, ("m", "One moment")).await;
         let mut second = ben.ready().await;
-        ann.ask("POST", &path("transfer")).json(&json!({"agent": "ben"})).send().await.good();
+        ann.request("POST", &path("transfer")).json(&json!({"agent": "ben"})).send().await.good();
         ben.accept(&mut second, &customer.session).await;
         for act in ["close", "conclude"] {
-            ben.ask("POST", &path(act)).json(&json!({})).send().await.good();
+            ben.request("POST", &path(act)).json(&json!({})).send().await.good();
         }
         request
     };

@@ -12,7 +12,7 @@ async fn a_bot_account_gets_only_public_articles() {
     let mut socket = robot.ready().await;
     let customer = chat(&node, "A human please").await;
     robot.accept(&mut socket, &customer.session).await;
-    let request = robot.ask("POST", &format!("/v1/sessions/{}/assist/articles", customer.session));
+    let request = robot.request("POST", &format!("/v1/sessions/{}/assist/articles", customer.session));
     let found = request.json(&json!({"query": QUESTION})).send().await;
     assert!(found.text.contains(RETURNS) && !found.text.contains("SECRET"), "{}", found.text);
 }

@@ -107,7 +107,7 @@ async fn it_speaks_the_customers_language_yields_to_staff_and_respects_opening_h
     await_text(&customer, "Wie lautet Ihre Frage?").await;
     let sue = Agent::sign_in(&node, "sue").await;
     let path = format!("/v1/sessions/{}/join", customer.session);
-    sue.ask("POST", &path).json(&json!({"as": "supervisor", "audience": "all"})).send().await.good();
+    sue.request("POST", &path).json(&json!({"as": "supervisor", "audience": "all"})).send().await.good();
     until("the bot to leave", || async {
         everything_seen(&customer).await.contains("\"left\"").then_some(())
     })
@@ -202,7 +202,7 @@ async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased
     rejected.send("m", "2").await.good();
     for (customer, last) in [(&redacted, "more detail"), (&erased, "more detail"), (&rejected, QUEUED)] {
         await_text(customer, last).await;
-        customer.ask("POST", "/close").json(&json!({})).send().await.good();
+        customer.request("POST", "/close").json(&json!({})).send().await.good();
     }
     let path = format!("/v1/knowledge/unanswered?{}", around_now());
     let questions = || async { admin(&node, "GET", &path).send().await.json()["questions"].clone() };

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::gateway::{APP_SECRET, Mock, PNG, batch, conversations, post, whatsapp_toml};
 use super::support::Harness;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 
 /// Waits for the file notice or the failure of a conversation's attachment, counted from 0.
@@ -32,7 +32,7 @@ async fn stored(harness: &Harness, session: &str, notice: &Value) -> (Value, Str
     let link =
         harness.staff("GET", &format!("/v1/sessions/{session}/files/{}", notice["seq"])).send().await.good();
     let url = format!("{}{}", harness.node.staff(), link["url"].as_str().expect("a URL"));
-    let (_, headers, bytes) = ask("GET", &url).raw().await;
+    let (_, headers, bytes) = http_request("GET", &url).raw().await;
     (link, headers["content-type"].to_str().expect("a media type").to_owned(), bytes)
 }
 

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::support::Harness;
 use crate::support::Customer;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::center;
 use crate::support::wait::until;
 
@@ -65,7 +65,7 @@ async fn a_customer_and_an_agent_exchange_text_and_a_file() {
         let session = harness.session(&phone).await;
         let events = harness.events(&session).await;
         assert!(events.iter().any(|event| event["text"] == QUESTION), "{kind:?}: {events:#?}");
-        let post = |resource: &str| agent.ask("POST", &format!("/v1/sessions/{session}/{resource}"));
+        let post = |resource: &str| agent.request("POST", &format!("/v1/sessions/{session}/{resource}"));
         harness.accept(&agent, &session).await;
         let sent = post("messages").json(&json!({"text": ANSWER})).send().await.good();
         harness.received(&phone, |message| message.text.ends_with(ANSWER)).await;
@@ -75,14 +75,18 @@ async fn a_customer_and_an_agent_exchange_text_and_a_file() {
             post("files?name=label.png").text_body(photo(2)).send().await.good();
             let text = harness.received(&phone, |message| message.text.contains("label.png")).await.text;
             let url = text.lines().last().expect("a link");
-            assert!(url.starts_with(harness.simulator.url()) && ask("GET", url).raw().await.2 == photo(2));
+            assert!(
+                url.starts_with(harness.simulator.url())
+                    && http_request("GET", url).raw().await.2 == photo(2)
+            );
             return;
         }
         phone.send(Action::file("lid.png", "image/png", &photo(1))).await;
         let file = harness.event(&session, |event| event["kind"] == "file").await;
-        let link = agent.ask("GET", &format!("/v1/sessions/{session}/files/{}", file["seq"])).send().await;
+        let link =
+            agent.request("GET", &format!("/v1/sessions/{session}/files/{}", file["seq"])).send().await;
         let url = format!("{}{}", harness.node.staff(), link.good()["url"].as_str().expect("a path"));
-        assert!(ask("GET", &url).raw().await.2 == photo(1), "{kind:?}: the stored file differs");
+        assert!(http_request("GET", &url).raw().await.2 == photo(1), "{kind:?}: the stored file differs");
 
         post("files?name=label.png").text_body(photo(2)).send().await.good();
         let file = harness.received(&phone, |message| message.file.is_some()).await.file.expect("a file");
@@ -120,7 +124,7 @@ async fn forged_and_oversized_webhooks_are_rejected_and_unknown_kinds_are_stored
         // It has no webhooks.
         if kind == Kind::Smpp {
             let url = format!("{}/channels/smpp", harness.node.public());
-            return assert_eq!(ask("POST", &url).json(&json!({})).raw().await.0, 403);
+            return assert_eq!(http_request("POST", &url).json(&json!({})).raw().await.0, 403);
         }
         let forged = phone.webhook(Action::text("forged")).forged();
         assert_eq!(simulator.post(&forged).await, Some(403), "{kind:?}");
@@ -168,7 +172,7 @@ async fn every_push_service_accepts_our_notification() {
     let notify = async |service| {
         let device = harness.simulator.device(service);
         let customer = Customer::create(&harness.node, super::support::SERVICE).await;
-        customer.ask("PUT", "/push/phone").json(&device.registration()).send().await.good();
+        customer.request("PUT", "/push/phone").json(&device.registration()).send().await.good();
         harness.reply(&customer.session, ANSWER).await;
         let notification = until("a notification", || async { device.notifications().pop() }).await;
         assert!(notification.to_string().contains("new message"), "{service:?}: {notification}");

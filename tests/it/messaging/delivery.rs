@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::support::Harness;
 use crate::support::Agent;
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::wait::until;
 
 #[tokio::test]
@@ -37,16 +37,17 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
     listed(1).await;
 
     let path = |seq: u64| format!("/v1/sessions/{session}/messages/{seq}/resend");
-    let send = |request: Ask| request.json(&json!({"id": "again"})).send();
-    let foreign = ask("POST", &format!("{}{}", harness.node.staff(), path(failed))).bearer(&stranger);
+    let send = |request: HttpRequest| request.json(&json!({"id": "again"})).send();
+    let foreign =
+        http_request("POST", &format!("{}{}", harness.node.staff(), path(failed))).bearer(&stranger);
     assert_eq!(send(foreign).await.code(), "no_session");
-    assert!(matches!(send(ben.ask("POST", &path(failed))).await.status, 403 | 404));
-    assert_eq!(send(ann.ask("POST", &path(sent))).await.code(), "not_failed");
-    assert_eq!(send(ann.ask("POST", &path(1))).await.code(), "no_message");
+    assert!(matches!(send(ben.request("POST", &path(failed))).await.status, 403 | 404));
+    assert_eq!(send(ann.request("POST", &path(sent))).await.code(), "not_failed");
+    assert_eq!(send(ann.request("POST", &path(1))).await.code(), "no_message");
 
     harness.simulator.inject(Kind::WhatsApp, Fault::Throttle, 1);
-    let position = send(ann.ask("POST", &path(failed))).await.good()["seq"].as_u64();
-    assert_eq!(send(ann.ask("POST", &path(failed))).await.good()["repeated"], true);
+    let position = send(ann.request("POST", &path(failed))).await.good()["seq"].as_u64();
+    assert_eq!(send(ann.request("POST", &path(failed))).await.good()["repeated"], true);
     let follows = |event: &Value| event["of"] == failed && event["seq"].as_u64() > position;
     assert_eq!(harness.event(&session, follows).await["reason"], "rate_limited");
     harness.event(&session, |event| follows(event) && event["outcome"] == "sent").await;
@@ -123,7 +124,7 @@ async fn an_agent_cancels_a_waiting_message() {
     let canceled = harness.reply(&session, "Wrong").await;
     harness.event(&session, |event| event["of"] == stuck && event["outcome"] == "retrying").await;
     let path = format!("/v1/sessions/{session}/messages/{canceled}/retract");
-    ann.ask("POST", &path).json(&json!({})).send().await.good();
+    ann.request("POST", &path).json(&json!({})).send().await.good();
     harness.event(&session, |event| event["of"] == canceled && event["reason"] == "cancelled").await;
     harness.simulator.clear_faults();
     harness.reply(&session, "Right").await;
@@ -138,8 +139,8 @@ async fn a_colleague_gets_a_parked_chat_whose_reply_fails_after_its_agent_signed
     let ann = harness.agent(&session).await;
     harness.simulator.inject(Kind::Twilio, Fault::AccountErrorInReceipt, 1);
     reply_with_late_receipts(&harness, Kind::Twilio, &session).await;
-    ann.ask("POST", &format!("/v1/sessions/{session}/park")).json(&json!({})).send().await.good();
-    assert!(ann.ask("POST", "/v1/sign-out").send().await.status < 300);
+    ann.request("POST", &format!("/v1/sessions/{session}/park")).json(&json!({})).send().await.good();
+    assert!(ann.request("POST", "/v1/sign-out").send().await.status < 300);
     let ben = harness.ready_agent("ben").await;
     harness.simulator.release_receipts().await;
     harness.accept(&ben, &session).await;
@@ -179,7 +180,7 @@ async fn a_complaint_in_a_whatsapp_survey_is_listed_without_waiting_for_receipts
     let (phone, session) = conversation(&harness, Kind::WhatsApp).await;
     let ann = harness.agent(&session).await;
     for (act, body) in [("messages", json!({"text": "It was shipped."})), ("conclude", json!({}))] {
-        ann.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
     }
     harness.simulator.inject_randomly(Kind::WhatsApp, Fault::NoReceipts, 1.0);
     for (question, answer) in
@@ -188,7 +189,8 @@ async fn a_complaint_in_a_whatsapp_survey_is_listed_without_waiting_for_receipts
         harness.received(&phone, |message| message.text.contains(question)).await;
         phone.text(answer).await;
     }
-    let entry = || async { ann.ask("GET", "/v1/follow-ups").send().await.good()["entries"].get(0).cloned() };
+    let entry =
+        || async { ann.request("GET", "/v1/follow-ups").send().await.good()["entries"].get(0).cloned() };
     assert_eq!(until("the follow-up", entry).await["session"], session);
     assert!(harness.events(&session).await.iter().all(|event| event["type"] != "stopped"));
 }

@@ -9,7 +9,7 @@ use serde_json::json;
 use super::gateway::{APP_SECRET, Mock, accepting_api, batch, conversations, post, text, whatsapp_toml};
 use super::support::{Harness, SERVICE};
 use crate::released::clock;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::Plan;
 use crate::support::wait::until;
 
@@ -42,7 +42,7 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
     harness.node.start_again().await;
     let open = async |text: &str| {
         let path = &text[text.find("/v1/files/").expect("a link")..];
-        ask("GET", &format!("{}{path}", harness.node.public())).raw().await
+        http_request("GET", &format!("{}{path}", harness.node.public())).raw().await
     };
     for (phone, old) in &sent {
         for _ in 0..2 {

@@ -10,7 +10,7 @@ use super::support::Harness;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::reports::support::report;
 use crate::support::customer::texts;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -18,7 +18,7 @@ use crate::support::{Agent, Customer, Node};
 /// Waits until exactly these conversations are listed, and returns the page.
 pub(crate) async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
     until(&format!("the follow-ups {sessions:?}"), || async {
-        let page = agent.ask("GET", "/v1/follow-ups").send().await.good();
+        let page = agent.request("GET", "/v1/follow-ups").send().await.good();
         let entries = page["entries"].as_array()?;
         entries
             .iter()
@@ -30,12 +30,12 @@ pub(crate) async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
 }
 
 pub(super) async fn reach(agent: &Agent, session: &str) -> (Value, Value) {
-    let detail = agent.ask("GET", &format!("/v1/follow-ups/{session}")).send().await.good();
+    let detail = agent.request("GET", &format!("/v1/follow-ups/{session}")).send().await.good();
     (detail["reach"]["via"].clone(), detail["reach"]["obstacle"].clone())
 }
 
 pub(super) async fn reply(agent: &Agent, session: &str, key: &str, body: Value) -> Answer {
-    let request = agent.ask("POST", &format!("/v1/follow-ups/{session}/reply"));
+    let request = agent.request("POST", &format!("/v1/follow-ups/{session}/reply"));
     request.header("Idempotency-Key", key).json(&body).send().await
 }
 
@@ -44,7 +44,7 @@ async fn abandoned(node: &Node, contact: Value) -> Customer {
     let body =
         json!({"service": "support", "nick": "Cleo", "text": "Where is my parcel?", "contact": contact});
     let customer = Customer::create_with(node, &body).await;
-    customer.ask("POST", "/leave").json(&json!({})).send().await.good();
+    customer.request("POST", "/leave").json(&json!({})).send().await.good();
     customer
 }
 
@@ -78,9 +78,9 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
     );
     assert_eq!(reach(&ann, session).await, (json!("email"), Value::Null));
     let transcript = format!("/v1/records/{session}/transcript");
-    assert!(ann.ask("GET", &transcript).send().await.text.contains("Where is my parcel?"));
+    assert!(ann.request("GET", &transcript).send().await.text.contains("Where is my parcel?"));
     let customer = Customer::known(&node, session, customer.party, &customer.token);
-    assert_eq!(customer.ask("POST", "/follow-up").send().await.status, 204);
+    assert_eq!(customer.request("POST", "/follow-up").send().await.status, 204);
 
     let body = || json!({"text": "It arrives today."});
     let (first, second) = tokio::join!(reply(&ann, session, "a", body()), reply(&ben, session, "b", body()));
@@ -94,12 +94,12 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
     assert_eq!(reply(winner, session, key, body()).await.good()["session"], next);
     assert_eq!(reply(loser, session, "c", body()).await.code(), "follow_up_resolved");
     listed(loser, &[]).await;
-    assert_eq!(loser.ask("GET", &transcript).send().await.status, 403);
-    winner.ask("GET", &format!("{transcript}?through={next}")).send().await.good();
+    assert_eq!(loser.request("GET", &transcript).send().await.status, 403);
+    winner.request("GET", &format!("{transcript}?through={next}")).send().await.good();
     assert!(smtp.first_message().await.contains("It arrives today."));
 
-    winner.ask("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
-    let entered = customer.ask("POST", "/follow-up").send().await.good();
+    winner.request("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
+    let entered = customer.request("POST", "/follow-up").send().await.good();
     let returned = Customer::known(&node, &next, 1, entered["token"].as_str().unwrap());
     assert_eq!(texts(&returned.events().await)[0], "It arrives today.");
 }
@@ -112,16 +112,16 @@ async fn a_held_reply_keeps_its_name_in_the_inbox_after_a_restart_and_without_th
     listed(&sue, &[&customer.session]).await;
     let replied = reply(&sue, &customer.session, "key", json!({"text": "Today"})).await.good();
     let next = replied["session"].as_str().unwrap();
-    let entered = customer.ask("POST", "/follow-up").send().await.good();
+    let entered = customer.request("POST", "/follow-up").send().await.good();
     node.kill();
     node.start_again().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let row = async |status: &str| {
-        let page = sue.ask("GET", "/v1/inbox?view=all").send().await.good();
+        let page = sue.request("GET", "/v1/inbox?view=all").send().await.good();
         page["entries"].as_array()?.iter().find(|it| it["session"] == next && it["status"] == status).cloned()
     };
     assert_eq!(until("the held row", || row("active")).await["nick"], "Cleo");
-    let leave = Customer::known(&node, next, 1, entered["token"].as_str().unwrap()).ask("POST", "/leave");
+    let leave = Customer::known(&node, next, 1, entered["token"].as_str().unwrap()).request("POST", "/leave");
     leave.json(&json!({"then": "close"})).send().await.good();
     assert_eq!(until("the row in wrap-up", || row("wrap_up")).await["nick"], "Cleo");
 }
@@ -133,13 +133,13 @@ async fn any_agent_may_reopen_a_listed_conversation_without_a_message() {
     let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
     listed(&ann, &[&customer.session]).await;
     let reopen = async |agent: &Agent| {
-        let request = agent.ask("POST", &format!("/v1/records/{}/reopen", customer.session));
+        let request = agent.request("POST", &format!("/v1/records/{}/reopen", customer.session));
         request.json(&json!({})).send().await
     };
     let next = reopen(&ann).await.good()["session"].as_str().unwrap().to_owned();
-    assert_eq!(ann.ask("GET", &format!("/v1/inbox/{next}")).send().await.good()["agent"], "ann");
+    assert_eq!(ann.request("GET", &format!("/v1/inbox/{next}")).send().await.good()["agent"], "ann");
     listed(&ben, &[]).await;
-    ann.ask("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
     let late = reopen(&ben).await;
     assert_eq!(late.status, 403, "{}", late.text);
 }
@@ -156,22 +156,22 @@ async fn an_answered_web_chat_is_reopened_by_email_and_in_the_widget() {
     let sue = Agent::sign_in(&node, "sue").await;
     let record = format!("/v1/records/{}", customer.session);
     let reopen = async |text: &str| {
-        let request = sue.ask("POST", &format!("{record}/reopen")).header("Idempotency-Key", text);
+        let request = sue.request("POST", &format!("{record}/reopen")).header("Idempotency-Key", text);
         request.json(&json!({"text": text})).send().await
     };
     assert_eq!(reopen("Early").await.code(), "session_open");
     for text in ["Shipped", "Delivered"] {
         let conclude = format!("/v1/sessions/{}/conclude", customer.session);
-        sue.ask("POST", &conclude).json(&json!({})).send().await.good();
-        assert_eq!(sue.ask("GET", &format!("{record}/reach")).send().await.good()["via"], "email");
+        sue.request("POST", &conclude).json(&json!({})).send().await.good();
+        assert_eq!(sue.request("GET", &format!("{record}/reach")).send().await.good()["via"], "email");
         let reopened =
             until("free capacity", || async { Some(reopen(text).await).filter(|it| it.status != 409) });
         let next = reopened.await.good()["session"].as_str().unwrap().to_owned();
         assert_eq!(reopen(text).await.good()["session"], next);
         assert_eq!(reopen("Again").await.code(), "session_open");
-        let entry = sue.ask("GET", &format!("/v1/inbox/{next}")).send().await.good();
+        let entry = sue.request("GET", &format!("/v1/inbox/{next}")).send().await.good();
         assert_eq!((&entry["nick"], &entry["agent"]), (&json!("Cleo"), &json!("sue")));
-        let entered = customer.ask("POST", "/follow-up").send().await.good();
+        let entered = customer.request("POST", "/follow-up").send().await.good();
         customer = Customer::known(&node, &next, 1, entered["token"].as_str().unwrap());
         assert_eq!(texts(&customer.events().await)[0], text);
         if text == "Shipped" {
@@ -190,14 +190,14 @@ async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_
         listed(&sue, &sessions.iter().map(String::as_str).collect::<Vec<_>>()).await;
     }
     assert_eq!(
-        sue.ask("GET", "/v1/follow-ups?limit=1").send().await.good()["entries"].as_array().unwrap().len(),
+        sue.request("GET", "/v1/follow-ups?limit=1").send().await.good()["entries"].as_array().unwrap().len(),
         1
     );
     assert_eq!(reach(&sue, &sessions[0]).await, (json!("widget"), json!("no_email_address")));
     assert_eq!(reach(&sue, &sessions[1]).await, (json!("widget"), json!("no_mail_server")));
     until("the counts", || async {
-        let board = sue.ask("GET", "/v1/board").send().await.good();
-        let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let board = sue.request("GET", "/v1/board").send().await.good();
+        let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let report = report(&sue, "metrics=follow_ups").await;
         let is_counted = board["follow_ups"] == 3 && metrics.contains("holdfast_follow_ups{unit=\"demo\"} 3");
         (is_counted && report["total"]["metrics"]["follow_ups"] == 3).then_some(())
@@ -206,13 +206,14 @@ async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_
 
     let dismiss = format!("/v1/follow-ups/{}/dismiss", sessions[0]);
     for _ in 0..2 {
-        assert_eq!(sue.ask("POST", &dismiss).send().await.status, 204);
+        assert_eq!(sue.request("POST", &dismiss).send().await.status, 204);
     }
-    sue.ask("PUT", &format!("/v1/sessions/{}/block", sessions[1])).json(&json!({})).send().await.good();
+    sue.request("PUT", &format!("/v1/sessions/{}/block", sessions[1])).json(&json!({})).send().await.good();
     let erasure = json!({"session": sessions[2], "reference": "R-1", "confirmed_count": 1});
-    sue.ask("POST", "/v1/admin/erasures").json(&erasure).send().await.good();
+    sue.request("POST", "/v1/admin/erasures").json(&erasure).send().await.good();
     listed(&sue, &[]).await;
-    let audit = ask("GET", &format!("{}/v1/admin/audit?action=follow_up_dismiss", node.staff())).bearer(KEY);
+    let audit =
+        http_request("GET", &format!("{}/v1/admin/audit?action=follow_up_dismiss", node.staff())).bearer(KEY);
     assert!(audit.send().await.text.contains(&sessions[0]));
 }
 
@@ -262,7 +263,7 @@ async fn an_agents_reply_later_in_the_thread_resolves_its_earlier_conversations(
     listed(&ann, &[&sessions[0], &sessions[1]]).await;
     assert_eq!(reach(&ann, &sessions[0]).await, (json!("none"), json!("session_open")));
     assert_eq!(reply(&ann, &sessions[0], "a", json!({"text": "Hi"})).await.code(), "session_open");
-    ann.ask("POST", &format!("/v1/sessions/{open}/messages"))
+    ann.request("POST", &format!("/v1/sessions/{open}/messages"))
         .json(&json!({"text": "Hi"}))
         .send()
         .await
@@ -278,7 +279,7 @@ async fn after_the_survey_a_goodbye_is_only_stored_and_a_question_is_queued() {
     let session = harness.session(&phone).await;
     let ann = harness.agent(&session).await;
     for (act, body) in [("messages", json!({"text": "It arrives today."})), ("conclude", json!({}))] {
-        ann.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
     }
     for text in ["That's all", "5", "Fast and friendly", "Thanks, bye"] {
         phone.text(text).await;
@@ -309,7 +310,7 @@ async fn an_answer_in_a_new_chat_leaves_the_same_customers_earlier_question_list
     };
     let ann = Agent::sign_in(&node, "ann").await;
     let billing = identified("Why was I charged twice?").await;
-    billing.ask("POST", "/leave").json(&json!({})).send().await.good();
+    billing.request("POST", "/leave").json(&json!({})).send().await.good();
     listed(&ann, &[&billing.session]).await;
     let mut desk = ann.ready().await;
     let shipping = identified("Where is my parcel?").await;
@@ -318,7 +319,7 @@ async fn an_answer_in_a_new_chat_leaves_the_same_customers_earlier_question_list
     // The second entry shows that the list has caught up with the answer.
     shipping.send("m2", "Can I change the address?").await.good();
     let conclude = format!("/v1/sessions/{}/conclude", shipping.session);
-    ann.ask("POST", &conclude).json(&json!({})).send().await.good();
+    ann.request("POST", &conclude).json(&json!({})).send().await.good();
     wait_for(&node, &shipping.session, "stopped", 1).await;
     listed(&ann, &[&billing.session, &shipping.session]).await;
 }
@@ -346,7 +347,7 @@ async fn a_follow_up_is_answered_after_its_service_is_removed_or_moved() {
     let mut customers = Vec::new();
     for name in names {
         let customer = Customer::create_with(&node, &json!({"service": name, "text": "Where is it?"})).await;
-        customer.ask("POST", "/leave").json(&json!({})).send().await.good();
+        customer.request("POST", "/leave").json(&json!({})).send().await.good();
         customers.push(customer);
     }
     listed(&ann, &[&customers[0].session, &customers[1].session]).await;
@@ -358,7 +359,7 @@ async fn a_follow_up_is_answered_after_its_service_is_removed_or_moved() {
         assert!(warnings.contains(&format!("service.{name}: Needs follow-up lists 1 ")), "{warnings}");
         assert_eq!(reach(&ann, &customer.session).await.0, "widget");
         reply(&ann, &customer.session, name, json!({"text": "It arrives today."})).await.good();
-        let entered = customer.ask("POST", "/follow-up").send().await.good();
+        let entered = customer.request("POST", "/follow-up").send().await.good();
         let [session, token] = ["session", "token"].map(|key| entered[key].as_str().unwrap());
         assert_eq!(texts(&Customer::known(&node, session, 1, token).events().await), ["It arrives today."]);
     }

@@ -21,7 +21,7 @@ use tokio::net::TcpListener;
 use tower::ServiceExt as _;
 
 use super::support::{Harness, SERVICE};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::in_process::InProcess;
 use crate::support::node::center;
 use crate::support::tunnel::Tunnel;
@@ -105,7 +105,7 @@ pub fn signature(body: &[u8]) -> String {
 
 /// Posts a signed WhatsApp webhook.
 pub async fn post(harness: &Harness, channel: &str, body: &str) -> Answer {
-    let request = ask("POST", &format!("{}/channels/{channel}", harness.node.public()));
+    let request = http_request("POST", &format!("{}/channels/{channel}", harness.node.public()));
     request.header("x-hub-signature-256", &signature(body.as_bytes())).text(body).send().await
 }
 
@@ -155,15 +155,15 @@ async fn bad_requests_are_rejected_and_store_nothing() {
     assert_eq!(harness.simulator.post(&phone.webhook(Action::text("in-forged")).forged()).await, Some(403));
     let url = format!("{public}/channels/whatsapp");
     for (request, expected) in [
-        (ask("POST", &url).text("{}"), (403, "signature_bad")),
+        (http_request("POST", &url).text("{}"), (403, "signature_bad")),
         (
-            ask("GET", &format!("{url}?hub.mode=subscribe&hub.challenge=1&hub.verify_token=x")),
+            http_request("GET", &format!("{url}?hub.mode=subscribe&hub.challenge=1&hub.verify_token=x")),
             (403, "signature_bad"),
         ),
-        (ask("POST", &url).text("x".repeat((3 << 20) + 1)), (413, "too_large")),
-        (ask("POST", &format!("{public}/channels/other")).text("{}"), (404, "no_channel")),
-        (ask("PUT", &url), (405, "wrong_method")),
-        (ask("POST", &format!("{}/channels/whatsapp", harness.node.staff())), (404, "not_found")),
+        (http_request("POST", &url).text("x".repeat((3 << 20) + 1)), (413, "too_large")),
+        (http_request("POST", &format!("{public}/channels/other")).text("{}"), (404, "no_channel")),
+        (http_request("PUT", &url), (405, "wrong_method")),
+        (http_request("POST", &format!("{}/channels/whatsapp", harness.node.staff())), (404, "not_found")),
     ] {
         let answer = request.send().await;
         assert_eq!((answer.status, answer.code().as_str()), expected);
@@ -219,7 +219,7 @@ async fn a_file_is_uploaded_if_the_channel_carries_it_and_is_otherwise_a_link() 
                 let link = message.text.split_whitespace().find(|word| word.contains("/v1/files/"));
                 let path =
                     link.and_then(|link| link.strip_prefix(harness.simulator.url())).expect("a public link");
-                ask("GET", &format!("{}{path}", harness.node.public())).raw().await.2
+                http_request("GET", &format!("{}{path}", harness.node.public())).raw().await.2
             }
         };
         assert!(content == document, "{kind:?}");
@@ -283,7 +283,7 @@ async fn a_large_apple_reply_is_fetched_before_the_response() {
     let url = format!("{}/channels/apple/message", harness.node.public());
     let token = token.expect("a token");
     for (status, fetches) in [(503, 1), (200, 2)] {
-        assert_eq!(ask("POST", &url).bearer(&token).json(&body).send().await.status, status);
+        assert_eq!(http_request("POST", &url).bearer(&token).json(&body).send().await.status, status);
         assert_eq!(api.requests().iter().filter(|it| it.path.ends_with("preDownload")).count(), fetches);
     }
     assert_eq!(inbound_texts(&harness, 1).await, [["in-title"]]);
@@ -298,7 +298,11 @@ async fn an_agents_typing_reaches_the_phone() {
     let agent = harness.agent(&session).await;
     until("the indicator", || async {
         // An indicator may be dropped, so a desk repeats it.
-        agent.ask("POST", &format!("/v1/sessions/{session}/typing")).json(&json!({"on": true})).send().await;
+        agent
+            .request("POST", &format!("/v1/sessions/{session}/typing"))
+            .json(&json!({"on": true}))
+            .send()
+            .await;
         phone.sees_typing().then_some(())
     })
     .await;

@@ -7,7 +7,7 @@ use super::push::wait_for;
 use super::resume::{Email, resume};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
@@ -32,11 +32,11 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
         format!("[mail]\nsmtp = \"smtp://127.0.0.1:{}?tls=none\"\nfrom = \"chat@example.com\"\n", smtp.port);
     let text = format!("{}{TABLES}{mail}[messaging]\npublic_url = \"https://chat.example.com\"\n", center());
     let mut node = Plan::new().center(&text).start().await;
-    let service = ask("GET", &format!("{}/v1/services/night", node.public())).send().await.good();
+    let service = http_request("GET", &format!("{}/v1/services/night", node.public())).send().await.good();
     assert_eq!([&service["leave_message"], &service["reply_by_email"]], [true, true]);
 
     let silent = Customer::create(&node, "night").await;
-    let reply = silent.ask("GET", "").send().await.good()["reply"].take();
+    let reply = silent.request("GET", "").send().await.good()["reply"].take();
     assert_eq!(
         reply,
         json!({ "deferred": "closed", "needs_message": true, "asks_email": true, "leave_after_s": 2 })
@@ -47,8 +47,8 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
     let session = &customer.session;
     assert!(texts(&customer.events().await)[1].ends_with("indiquez votre adresse e-mail."));
     let address = json!({ "set": { "customer.email": "cleo@example.com" } });
-    customer.ask("POST", "/data").json(&address).send().await.good();
-    let status = customer.ask("GET", "").send().await.good();
+    customer.request("POST", "/data").json(&address).send().await.good();
+    let status = customer.request("GET", "").send().await.good();
     assert_eq!(status["reply"], json!({ "deferred": "closed", "by_email": true }));
     assert_eq!(status["async"], true);
 
@@ -63,22 +63,22 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
     let email = Email::parse(&smtp.first_message().await);
     assert!(email.header("Subject").starts_with("Votre message"));
     assert!(email.body.contains("Il arrive demain"), "{}", email.body);
-    ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
 
     let entered = resume(&node, session, email.token("resume")).await.good();
     let back = Customer::known(&node, session, customer.party, entered["token"].as_str().expect("a token"));
-    assert_eq!(back.ask("GET", "").send().await.good()["asks"], true);
+    assert_eq!(back.request("GET", "").send().await.good()["asks"], true);
     back.send("r1", "5").await.good();
     back.send("r2", "Très bien").await.good();
     let status = format!("{}/v1/sessions/{session}", node.staff());
     // No email about the thanks for the rating delays the end.
     until("the stop", || async {
-        (ask("GET", &status).bearer(KEY).send().await.good()["state"] == "stopped").then_some(())
+        (http_request("GET", &status).bearer(KEY).send().await.good()["state"] == "stopped").then_some(())
     })
     .await;
     let url = format!("{}/v1/records/{session}/statistics", node.staff());
     until("the rating to count", || async {
-        let statistics = ask("GET", &url).bearer(KEY).send().await.good();
+        let statistics = http_request("GET", &url).bearer(KEY).send().await.good();
         (statistics["metrics"]["survey_answers"] == 1).then_some(())
     })
     .await;
@@ -120,7 +120,7 @@ impl Answered {
 
     async fn post(&self, act: &str, body: serde_json::Value) {
         self.ann
-            .ask("POST", &format!("/v1/sessions/{}/{act}", self.customer.session))
+            .request("POST", &format!("/v1/sessions/{}/{act}", self.customer.session))
             .json(&body)
             .send()
             .await
@@ -198,9 +198,9 @@ async fn a_bounced_address_is_not_offered_but_one_that_the_relay_denied_is() {
 async fn after_a_bounce_the_customer_is_asked_for_another_address() {
     let chat = Answered::start(PUBLIC_URL, &["550 no such user"]).await;
     chat.expect_outcomes(&["failed"]).await;
-    let outlook = async || chat.customer.ask("GET", "").send().await.good()["reply"].take();
+    let outlook = async || chat.customer.request("GET", "").send().await.good()["reply"].take();
     assert_eq!(outlook().await, json!({"deferred": "closed", "asks_email": true}));
     let address = json!({"set": {"customer.email": "cleo.park@example.com"}});
-    chat.customer.ask("POST", "/data").json(&address).send().await.good();
+    chat.customer.request("POST", "/data").json(&address).send().await.good();
     assert_eq!(outlook().await, json!({"deferred": "closed", "by_email": true}));
 }

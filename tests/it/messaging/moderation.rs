@@ -4,7 +4,7 @@ use holdfast_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::support::Harness;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -41,7 +41,7 @@ async fn visitor(node: &Node, service: &str) -> Customer {
 }
 
 async fn block(caller: &Agent, method: &str, session: &str, body: Value) -> Answer {
-    caller.ask(method, &format!("/v1/sessions/{session}/block")).json(&body).send().await
+    caller.request(method, &format!("/v1/sessions/{session}/block")).json(&body).send().await
 }
 
 /// Whether the chat was turned away, once the directory has identified it.
@@ -49,7 +49,7 @@ async fn is_turned_away(node: &Node, customer: &Customer) -> bool {
     let path = format!("/v1/sessions/{}/events", customer.session);
     let key = Agent::with_token(node, KEY);
     until("the identification", || async {
-        let feed = key.ask("GET", &path).send().await.text;
+        let feed = key.request("GET", &path).send().await.text;
         feed.contains("\"identified\"").then(|| feed.contains("Chat is not available"))
     })
     .await
@@ -99,9 +99,9 @@ async fn only_a_conversations_agents_and_supervisors_block_and_only_identified_v
             assert_eq!(block(&caller, method, session, json!({})).await.code(), code, "{method} by {name}");
         }
     }
-    assert_eq!(customer.ask("PUT", "/block").json(&json!({})).send().await.status, 404);
+    assert_eq!(customer.request("PUT", "/block").json(&json!({})).send().await.status, 404);
     let url = format!("{}/v1/sessions/{session}/block", node.staff());
-    assert_eq!(ask("PUT", &url).bearer(&customer.token).json(&json!({})).send().await.status, 401);
+    assert_eq!(http_request("PUT", &url).bearer(&customer.token).json(&json!({})).send().await.status, 401);
 
     let tess = Agent::sign_in(&node, "tess").await;
     for length in ["400d", "0s", "soon"] {
@@ -126,28 +126,29 @@ async fn a_retracted_message_is_withheld_on_every_customer_path_even_from_the_re
         [("tom", "not_in_session"), ("tad", "not_allowed"), ("otto", "no_session"), ("tia", "")]
     {
         let caller = Agent::sign_in(&node, name).await;
-        assert_eq!(caller.ask("POST", &path).json(&json!({})).send().await.code(), code, "{name}");
+        assert_eq!(caller.request("POST", &path).json(&json!({})).send().await.code(), code, "{name}");
     }
     let expect_withheld = || async {
         for below in ["/events", "/transcript", "/transcript?format=xml"] {
-            let seen = customer.ask("GET", below).send().await;
+            let seen = customer.request("GET", below).send().await;
             assert!(
                 seen.text.contains("retracted") && !seen.text.contains("Another customer"),
                 "{}",
                 seen.text
             );
         }
-        let feed = tia.ask("GET", &format!("/v1/sessions/{session}/events")).send().await;
+        let feed = tia.request("GET", &format!("/v1/sessions/{session}/events")).send().await;
         assert!(feed.text.contains("Another customer"), "{}", feed.text);
     };
     expect_withheld().await;
 
-    let act = |name: &str| tia.ask("POST", &format!("/v1/sessions/{session}/{name}")).json(&json!({})).send();
+    let act =
+        |name: &str| tia.request("POST", &format!("/v1/sessions/{session}/{name}")).json(&json!({})).send();
     act("close").await.good();
     act("conclude").await.good();
     let key = Agent::with_token(&node, KEY);
     until("the record", || async {
-        let record = key.ask("GET", &format!("/v1/records/{session}")).send().await.json();
+        let record = key.request("GET", &format!("/v1/records/{session}")).send().await.json();
         (record["state"] == "closed").then_some(())
     })
     .await;
@@ -162,10 +163,10 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
     let session = harness.session(&phone).await;
     let ann = harness.agent(&session).await;
     let path = format!("/v1/sessions/{session}/messages");
-    let seq = ann.ask("POST", &path).json(&json!({"text": "Hi"})).send().await.good()["seq"].clone();
+    let seq = ann.request("POST", &path).json(&json!({"text": "Hi"})).send().await.good()["seq"].clone();
     // Until then, a retraction would cancel the message.
     harness.event(&session, |event| event["outcome"] == "sent" && event["of"] == seq).await;
-    let retraction = ann.ask("POST", &format!("{path}/{seq}/retract")).json(&json!({})).send().await;
+    let retraction = ann.request("POST", &format!("{path}/{seq}/retract")).json(&json!({})).send().await;
     assert_eq!(retraction.code(), "already_sent");
 
     assert_eq!(block(&ann, "PUT", &session, json!({})).await.good()["blocked"], true);

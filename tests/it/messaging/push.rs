@@ -12,7 +12,7 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node};
@@ -128,20 +128,21 @@ pub(super) async fn start(tables: &str) -> Node {
 }
 
 pub(super) async fn register(customer: &Customer, device: &str, body: &Value) -> Answer {
-    customer.ask("PUT", &format!("/push/{device}")).json(body).send().await
+    customer.request("PUT", &format!("/push/{device}")).json(body).send().await
 }
 
 /// Sends a message with the API key, and returns its `seq`.
 pub(super) async fn reply(node: &Node, session: &str, body: Value) -> u64 {
     let url = format!("{}/v1/sessions/{session}/messages", node.staff());
-    ask("POST", &url).bearer(KEY).json(&body).send().await.good()["seq"].as_u64().expect("a seq")
+    http_request("POST", &url).bearer(KEY).json(&body).send().await.good()["seq"].as_u64().expect("a seq")
 }
 
 /// Waits until staff see `count` events of a type, and returns all events.
 pub(super) async fn wait_for(node: &Node, session: &str, kind: &str, count: usize) -> Vec<Value> {
     let url = format!("{}/v1/sessions/{session}/events?from=0", node.staff());
     until(kind, || async {
-        let events = ask("GET", &url).bearer(KEY).send().await.good()["events"].as_array().cloned()?;
+        let events =
+            http_request("GET", &url).bearer(KEY).send().await.good()["events"].as_array().cloned()?;
         (events.iter().filter(|event| event["type"] == kind).count() >= count).then_some(events)
     })
     .await
@@ -199,7 +200,7 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
     let receiver = Receiver::start().await;
     let key = ec_key();
     let mut node = start(&receiver.web_table(&key)).await;
-    let service = ask("GET", &format!("{}/v1/services/app", node.public())).send().await.good();
+    let service = http_request("GET", &format!("{}/v1/services/app", node.public())).send().await.good();
     let public_key = URL_SAFE_NO_PAD.encode(key.public_key_raw());
     assert_eq!(service["vapid_key"], public_key);
     let customer = Customer::create(&node, "app").await;
@@ -210,7 +211,7 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
         );
     }
     for _ in 0..2 {
-        assert_eq!(customer.ask("DELETE", "/push/removed").send().await.status, 204);
+        assert_eq!(customer.request("DELETE", "/push/removed").send().await.status, 204);
     }
     receiver.script.lock().extend([("/gone", StatusCode::GONE), ("/forbidden", StatusCode::FORBIDDEN)]);
     reply(&node, &customer.session, json!({ "text": "Secret words" })).await;
@@ -252,10 +253,10 @@ async fn only_the_customer_registers_and_only_on_allowed_hosts() {
     for method in ["PUT", "DELETE"] {
         for (token, status) in [(stranger.token.as_str(), 403), (KEY, 401), (supervisor.token.as_str(), 401)]
         {
-            let request = ask(method, &format!("{}{path}", node.public())).bearer(token);
+            let request = http_request(method, &format!("{}{path}", node.public())).bearer(token);
             assert_eq!(request.json(&valid).send().await.status, status);
         }
-        assert_eq!(supervisor.ask(method, &path).json(&valid).send().await.status, 404);
+        assert_eq!(supervisor.request(method, &path).json(&valid).send().await.status, 404);
     }
 
     assert_eq!(register(&customer, "d", &valid).await.status, 204);
@@ -274,7 +275,7 @@ async fn a_gms_subscription_gets_each_event_in_the_gms_format() {
     let node =
         start(&format!("[push.custom]\nurl = \"http://{}/gms\"\npayload = true\n", receiver.host)).await;
     let request_chat = async |keys: &str| {
-        let request = ask("POST", &format!("{}/genesys/2/chat/app", node.public()));
+        let request = http_request("POST", &format!("{}/genesys/2/chat/app", node.public()));
         let request = request.header("content-type", "application/x-www-form-urlencoded");
         let begun = request.text_body(format!("nickname=Ada&{keys}")).send().await.good();
         assert_eq!(begun["statusCode"], 0, "{begun}");
@@ -296,7 +297,7 @@ async fn a_gms_subscription_gets_each_event_in_the_gms_format() {
         assert_eq!(message["nextPosition"], seq * 3 + 1);
     }
     let close = format!("{}/v1/sessions/{session}/close", node.staff());
-    ask("POST", &close).bearer(KEY).json(&json!({})).send().await.good();
+    http_request("POST", &close).bearer(KEY).json(&json!({})).send().await.good();
     let ended =
         || receiver.requests("/gms").into_iter().find(|sent| sent.json()["message"]["chatEnded"] == true);
     until("the end", || std::future::ready(ended())).await;
@@ -309,7 +310,7 @@ async fn a_gms_app_is_notified_while_it_is_away() {
     let receiver = Receiver::start().await;
     let mut node = start(&format!("[push.custom]\nurl = \"http://{}/gms\"\n", receiver.host)).await;
     let form = "userData[push_notification_type]=customhttp&userData[push_notification_deviceid]=device-8";
-    let request = ask("POST", &format!("{}/genesys/2/chat/app", node.public()));
+    let request = http_request("POST", &format!("{}/genesys/2/chat/app", node.public()));
     let begun =
         request.header("content-type", "application/x-www-form-urlencoded").text_body(form).send().await;
     reply(&node, begun.good()["chatId"].as_str().expect("a chat"), json!({ "text": "Hello" })).await;

@@ -8,7 +8,7 @@ use super::resume::{Email, resume};
 use super::whole_email::post_form;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::wait::until;
@@ -42,7 +42,7 @@ fn identifiers(address: &str) -> Value {
 }
 
 async fn post(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Value {
-    agent.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await.good()
+    agent.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await.good()
 }
 
 async fn corrected(node: &Node, customer: &Customer) -> Option<String> {
@@ -63,12 +63,12 @@ async fn identifying_redirects_replies_and_revokes_emailed_links() {
         Customer::known(&node, session, customer.party, entered["token"].as_str().expect("a token"))
     };
     let stranger = holder(resume(&node, session, first.token("resume")).await.good());
-    let renewed = holder(stranger.ask("POST", "/token").send().await.good());
+    let renewed = holder(stranger.request("POST", "/token").send().await.good());
 
     post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
     assert_eq!(resume(&node, session, first.token("resume")).await.code(), "token_expired");
     for revoked in [stranger, renewed] {
-        assert_eq!(revoked.ask("GET", "/events?from=1").send().await.code(), "token_expired");
+        assert_eq!(revoked.request("GET", "/events?from=1").send().await.code(), "token_expired");
     }
     reply(&node, session, json!({"text": "Second answer"})).await;
     post(&sue, &customer, "close", json!({})).await;
@@ -76,7 +76,7 @@ async fn identifying_redirects_replies_and_revokes_emailed_links() {
     let second = Email::parse(&second);
     assert_eq!(second.header("To"), RIGHT);
     resume(&node, session, second.token("resume")).await.good();
-    customer.ask("GET", "").send().await.good();
+    customer.request("GET", "").send().await.good();
 }
 
 /// Leaves a message, and opens the link in the emailed answer as its wrong recipient.
@@ -94,8 +94,8 @@ async fn misdirected(node: &Node, smtp: &SmtpServer, address: &str) -> (Customer
 
 async fn edit_contact(agent: &Agent, customer: &Customer, edit: Value) {
     let path = format!("/v1/contacts/{}", customer.session);
-    let version = agent.ask("GET", &path).send().await.good()["version"].to_string();
-    agent.ask("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
+    let version = agent.request("GET", &path).send().await.good()["version"].to_string();
+    agent.request("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
 }
 
 #[tokio::test]
@@ -108,7 +108,7 @@ async fn a_correction_ends_what_the_wrong_recipient_has_opened() {
     wait_for(&node, &customer.session, "back", 1).await;
     assert_eq!(register(&other, "other", &receiver.subscription("/other")).await.status, 204);
     assert_eq!(register(&customer, "own", &receiver.subscription("/own")).await.status, 204);
-    let mut stream = other.ask("GET", "/events").header("accept", "text/event-stream").open().await;
+    let mut stream = other.request("GET", "/events").header("accept", "text/event-stream").open().await;
 
     post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
     let mut seen = String::new();
@@ -143,10 +143,10 @@ async fn removing_an_address_revokes_its_links_before_and_after_the_close() {
         }
         let address = identifiers("vera@example.org");
         edit_contact(&sue, &customer, json!({"remove_identifiers": address})).await;
-        assert_eq!(other.ask("GET", "/transcript").send().await.code(), "token_expired");
-        customer.ask("GET", "/transcript").send().await.good();
+        assert_eq!(other.request("GET", "/transcript").send().await.code(), "token_expired");
+        customer.request("GET", "/transcript").send().await.good();
         edit_contact(&sue, &customer, json!({"add_identifiers": address})).await;
-        other.ask("GET", "/transcript").send().await.good();
+        other.request("GET", "/transcript").send().await.good();
     }
 }
 
@@ -162,11 +162,11 @@ async fn the_corrected_address_gets_the_answer_although_the_wrong_one_unsubscrib
     let (customer, _) = misdirected(&node, &smtp, "vera@example.org").await;
     let token = Email::parse(&smtp.first_message().await).token("unsubscribe").to_owned();
     let url = format!("{}/v1/sessions/{}/unsubscribe?token={token}", node.public(), customer.session);
-    assert_eq!(ask("POST", &url).send().await.status, 204);
+    assert_eq!(http_request("POST", &url).send().await.status, 204);
     edit_contact(&sue, &customer, json!({"add_identifiers": identifiers(RIGHT)})).await;
     edit_contact(&sue, &customer, json!({"remove_identifiers": identifiers("vera@example.org")})).await;
     email_to(&smtp, RIGHT, "First answer").await;
-    assert_eq!(ask("POST", &url).send().await.status, 204);
+    assert_eq!(http_request("POST", &url).send().await.status, 204);
     let events = wait_for(&node, &customer.session, "delivery_target_removed", 1).await;
     assert_eq!(events.iter().filter(|event| event["type"] == "delivery_target_removed").count(), 1);
 }
@@ -214,11 +214,11 @@ async fn a_correction_covers_the_whole_thread() {
     post(&sue, &first, "close", json!({})).await;
     wait_for(&node, &first.session, "stopped", 1).await;
     post(&sue, &first, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
-    let entered = first.ask("POST", "/reopen").send().await.good();
+    let entered = first.request("POST", "/reopen").send().await.good();
     let second = Customer::known(&node, entered["session"].as_str().unwrap(), 1, "");
     let record = until("the record", || async {
-        let thread = sue.ask("GET", &format!("/v1/threads/{}", first.session)).send().await;
-        let record = sue.ask("GET", &format!("/v1/records/{}", second.session)).send().await;
+        let thread = sue.request("GET", &format!("/v1/threads/{}", first.session)).send().await;
+        let record = sue.request("GET", &format!("/v1/records/{}", second.session)).send().await;
         thread.text.contains(&second.session).then(|| record.good())
     })
     .await;
@@ -232,9 +232,9 @@ async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_addres
     let (node, _smtp, sue) = start().await;
     let customer = leave_message(&node, TYPO).await;
     let path = format!("/v1/contacts/{0}?through={0}", customer.session);
-    let version = sue.ask("GET", &path).send().await.good()["version"].to_string();
+    let version = sue.request("GET", &path).send().await.good()["version"].to_string();
     let edit = json!({"add_identifiers": identifiers(RIGHT), "remove_identifiers": identifiers(TYPO)});
-    sue.ask("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
+    sue.request("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
     assert_eq!(corrected(&node, &customer).await.as_deref(), Some(RIGHT));
     let body = json!({"identifiers": identifiers("dora@example.com")});
     let written = post(&sue, &leave_message(&node, "d@example.org").await, "identify", body).await;

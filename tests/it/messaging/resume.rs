@@ -5,7 +5,7 @@ use serde_json::json;
 use super::push::{reply, wait_for};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::customer::texts;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -71,12 +71,12 @@ async fn emailed() -> (Node, SmtpServer, Customer, Email) {
 
 pub(super) async fn resume(node: &Node, session: &str, token: &str) -> Answer {
     let url = format!("{}/v1/sessions/{session}/resume", node.public());
-    ask("POST", &url).json(&json!({ "token": token })).send().await
+    http_request("POST", &url).json(&json!({ "token": token })).send().await
 }
 
 async fn close(node: &Node, session: &str) {
     let url = format!("{}/v1/sessions/{session}/close", node.staff());
-    ask("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
+    http_request("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
 }
 
 #[tokio::test]
@@ -99,7 +99,7 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
     ann.accept(&mut desk, session).await;
     let wrong = ann.say(&mut desk, session, ("m1", "Wrong answer")).await;
     let retract = format!("/v1/sessions/{session}/messages/{wrong}/retract");
-    ann.ask("POST", &retract).json(&json!({})).send().await.good();
+    ann.request("POST", &retract).json(&json!({})).send().await.good();
 
     // The close does not wait for the interval between two emails.
     reply(&node, session, json!({ "text": "Last answer" })).await;
@@ -107,7 +107,7 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
     let last = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
     let last = Email::parse(&last).body;
     assert!(last.contains("Last answer") && !last.contains("Wrong answer"), "{last}");
-    ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
     wait_for(&node, session, "stopped", 1).await;
 
     resume(&node, session, token).await.good();
@@ -117,15 +117,15 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
         Customer::known(&node, session, customer.party, entered["token"].as_str().expect("a token"));
     assert!(texts(&resumed.events().await).ends_with(&["First answer".into(), "Last answer".into()]));
     resumed.token =
-        resumed.ask("POST", "/token").send().await.good()["token"].as_str().expect("a token").into();
-    assert_eq!(resumed.ask("POST", "/reopen").send().await.code(), "not_allowed");
+        resumed.request("POST", "/token").send().await.good()["token"].as_str().expect("a token").into();
+    assert_eq!(resumed.request("POST", "/reopen").send().await.code(), "not_allowed");
 
     let other = Customer::create(&node, "later").await;
     assert_eq!(resume(&node, &other.session, token).await.code(), "wrong_session");
     for wrong in [email.token("unsubscribe"), customer.token.as_str(), KEY] {
         assert_eq!(resume(&node, session, wrong).await.code(), "token_bad");
     }
-    assert_eq!(Customer::known(&node, session, 1, token).ask("GET", "").send().await.code(), "token_bad");
+    assert_eq!(Customer::known(&node, session, 1, token).request("GET", "").send().await.code(), "token_bad");
     assert!(!node.log().contains("cleo@example.com") && !node.log().contains(token));
 }
 
@@ -156,17 +156,20 @@ async fn only_a_post_unsubscribes() {
     let session = &customer.session;
     assert_eq!(email.header("List-Unsubscribe-Post"), "List-Unsubscribe=One-Click");
     let url = email.header("List-Unsubscribe").trim_matches(['<', '>']).replace(PUBLIC_URL, &node.public());
-    let page = ask("GET", &url).send().await;
+    let page = http_request("GET", &url).send().await;
     assert!(page.status == 200 && page.kind.starts_with("text/html"), "{}", page.text);
     let events = wait_for(&node, session, "delivery_recorded", 1).await;
     assert!(!events.iter().any(|event| event["type"] == "delivery_target_removed"));
 
     let other = Customer::create(&node, "later").await;
-    assert_eq!(ask("POST", &url.replace(session, &other.session)).send().await.code(), "wrong_session");
+    assert_eq!(
+        http_request("POST", &url.replace(session, &other.session)).send().await.code(),
+        "wrong_session"
+    );
     let with_resume_token = url.replace(email.token("unsubscribe"), email.token("resume"));
-    assert_eq!(ask("POST", &with_resume_token).send().await.code(), "token_bad");
+    assert_eq!(http_request("POST", &with_resume_token).send().await.code(), "token_bad");
     let one_click = async || {
-        let request = ask("POST", &url).header("content-type", "application/x-www-form-urlencoded");
+        let request = http_request("POST", &url).header("content-type", "application/x-www-form-urlencoded");
         request.text_body("List-Unsubscribe=One-Click").send().await.status
     };
     assert_eq!([one_click().await, one_click().await], [204, 204]);
@@ -186,19 +189,19 @@ async fn a_stored_link_is_hidden_from_readers() {
     reply(&node, &customer.session, json!({ "text": text })).await;
     let base = format!("{}/v1/sessions/{}", node.staff(), customer.session);
     let data = json!({ "set": { "customer.question": text } });
-    ask("POST", &format!("{base}/data")).bearer(KEY).json(&data).send().await.good();
+    http_request("POST", &format!("{base}/data")).bearer(KEY).json(&data).send().await.good();
     for route in ["events?from=0", "transcript", "transcript?format=xml"] {
         let url = format!("{}/v1/sessions/{}/{route}", node.staff(), customer.session);
-        let read = ask("GET", &url).bearer(KEY).send().await.text;
+        let read = http_request("GET", &url).bearer(KEY).send().await.text;
         assert!(read.contains("Try [removed], [removed]."), "{route}: {read}");
         assert!(!read.contains(email.token("resume")), "{route}: {read}");
     }
-    let file = customer.ask("POST", "/files?id=f&name=email.txt").text(&text).send().await.good();
-    let link = ask("GET", &format!("{base}/files/{}", file["seq"])).bearer(KEY).send().await.good();
+    let file = customer.request("POST", "/files?id=f&name=email.txt").text(&text).send().await.good();
+    let link = http_request("GET", &format!("{base}/files/{}", file["seq"])).bearer(KEY).send().await.good();
     let url = format!("{}{}", node.staff(), link["url"].as_str().unwrap());
-    let whole = ask("GET", &url).raw().await.2;
+    let whole = http_request("GET", &url).raw().await.2;
     assert!(whole.len() == text.len() && whole.starts_with(b"Try xxxxxx"), "{whole:?}");
-    assert_eq!(ask("GET", &url).header("range", "bytes=30-59").raw().await.2, whole[30..60]);
+    assert_eq!(http_request("GET", &url).header("range", "bytes=30-59").raw().await.2, whole[30..60]);
 }
 
 #[tokio::test]
@@ -209,10 +212,12 @@ async fn staff_download_no_document_with_a_private_link() {
         [("a.pdf", "%PDF-1.4\n\0("), ("a.doc", "{\\rtf1 "), ("a.docx", "PK\x03\x04\x14\0\x06\0 ")]
     {
         let content = format!("{start}https://shop.example/#resume={token}) Tj");
-        let file = customer.ask("POST", &format!("/files?name={name}")).text(&content).send().await.good();
+        let file =
+            customer.request("POST", &format!("/files?name={name}")).text(&content).send().await.good();
         let url = format!("{}/v1/sessions/{}/files/{}", node.staff(), customer.session, file["seq"]);
-        let link = ask("GET", &url).bearer(KEY).send().await.good();
-        let read = ask("GET", &format!("{}{}", node.staff(), link["url"].as_str().unwrap())).raw().await.2;
+        let link = http_request("GET", &url).bearer(KEY).send().await.good();
+        let read =
+            http_request("GET", &format!("{}{}", node.staff(), link["url"].as_str().unwrap())).raw().await.2;
         let hidden = token.replace(|c: char| c.is_ascii_alphanumeric(), "x");
         assert_eq!(String::from_utf8_lossy(&read), content.replace(token, &hidden), "{name}");
     }

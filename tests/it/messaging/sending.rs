@@ -6,7 +6,7 @@ use holdfast_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::support::Harness;
-use crate::support::http::{Answer, Ask, ask};
+use crate::support::http::{Answer, HttpRequest, http_request};
 use crate::support::node::center;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
@@ -28,7 +28,7 @@ async fn harness() -> Harness {
         .await
 }
 
-async fn post(request: Ask, body: Value) -> Answer {
+async fn post(request: HttpRequest, body: Value) -> Answer {
     request.json(&body).send().await
 }
 
@@ -119,7 +119,7 @@ async fn an_agent_starts_conversations_within_their_capacity() {
     let other = harness.phone(Kind::Twilio, 2);
     let number = format!("+{}", phone.address());
     let sue = Agent::sign_in(&harness.node, "sue").await;
-    let start = |body| post(sue.ask("POST", "/v1/sessions"), body);
+    let start = |body| post(sue.request("POST", "/v1/sessions"), body);
     let text = json!({"channel": "whatsapp", "to": number, "text": "Hello"});
     assert_eq!(outcome(&start(text).await), (409, "reply_window_closed".into()));
     let template = json!({"channel": "whatsapp", "to": number, "nick": "Kim", "template": "news", "values": ["", "it is here"]});
@@ -129,9 +129,9 @@ async fn an_agent_starts_conversations_within_their_capacity() {
 
     phone.text("Thanks").await;
     harness.event(&session, |event| event["text"] == "Thanks").await;
-    let status = sue.ask("GET", &format!("/v1/sessions/{session}")).send().await.good();
+    let status = sue.request("GET", &format!("/v1/sessions/{session}")).send().await.good();
     assert_eq!((&status["assigned"], &status["head"]["channel"]), (&json!("sue"), &json!("whatsapp")));
-    post(sue.ask("POST", &format!("/v1/sessions/{session}/conclude")), json!({})).await.good();
+    post(sue.request("POST", &format!("/v1/sessions/{session}/conclude")), json!({})).await.good();
     until("free capacity", || async { (start(sms(&other.address())).await.status == 201).then_some(()) })
         .await;
 }
@@ -161,12 +161,12 @@ async fn invalid_requests_and_other_roles_are_rejected() {
     for (name, reads, starts) in [("ann", 403, 409), ("sue", 200, 409), ("ada", 404, 403), ("otto", 404, 404)]
     {
         let caller = Agent::sign_in(&harness.node, name).await;
-        assert_eq!(caller.ask("GET", &path).send().await.status, reads, "{name}");
-        assert_eq!(post(caller.ask("POST", "/v1/sessions"), sms(&number)).await.status, starts, "{name}");
+        assert_eq!(caller.request("GET", &path).send().await.status, reads, "{name}");
+        assert_eq!(post(caller.request("POST", "/v1/sessions"), sms(&number)).await.status, starts, "{name}");
     }
     let web = Customer::create(&harness.node, "support").await;
     let path = format!("/v1/sessions/{}/channel", web.session);
     assert_eq!(outcome(&harness.staff("GET", &path).send().await), (404, "no_channel".into()));
-    let as_customer = ask("GET", &format!("{}{path}", harness.node.staff())).bearer(&web.token);
+    let as_customer = http_request("GET", &format!("{}{path}", harness.node.staff())).bearer(&web.token);
     assert_eq!(as_customer.send().await.status, 401);
 }

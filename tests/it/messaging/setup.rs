@@ -11,7 +11,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use super::gateway::{APP_SECRET, Mock, batch, conversations, has_metric, post, text, whatsapp_toml};
 use super::support::Harness;
 use crate::support::Agent;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, center, holdfast};
 use crate::support::wait::until;
 
@@ -44,7 +44,10 @@ async fn the_command_prints_the_settings_and_exchanges_a_message() {
     assert_eq!(value("Subscribe to:"), "messages, user_preferences, smb_message_echoes");
     let query = format!("hub.mode=subscribe&hub.challenge=42&hub.verify_token={}", value("Verify token:"));
     assert_eq!(
-        ask("GET", &format!("{}/channels/whatsapp?{query}", harness.node.public())).send().await.text,
+        http_request("GET", &format!("{}/channels/whatsapp?{query}", harness.node.public()))
+            .send()
+            .await
+            .text,
         "42"
     );
     let replies = |number| {
@@ -154,20 +157,26 @@ async fn staff_see_the_channels_of_their_units_and_only_admins_try_them() {
     let harness = harness.start().await;
     for name in ["ann", "sam"] {
         let agent = Agent::sign_in(&harness.node, name).await;
-        let list = agent.ask("GET", "/v1/channels").send().await.good();
+        let list = agent.request("GET", "/v1/channels").send().await.good();
         let [channel] = &list["channels"].as_array().expect("channels")[..] else { panic!("{name}: {list}") };
         assert_eq!((&channel["name"], &channel["status"]), (&json!("telegram"), &json!("ok")));
         assert!(channel["webhook_url"].is_null());
         for route in ["check", "test"] {
-            let request = ask("POST", &format!("{}/channels/telegram/{route}", harness.node.ops()));
+            let request = http_request("POST", &format!("{}/channels/telegram/{route}", harness.node.ops()));
             assert_eq!(request.bearer(&agent.token).json(&json!({})).send().await.status, 403);
         }
     }
     assert!(status(&harness, "foreign").await["webhook_url"].is_string());
-    let admin = Agent::sign_in(&harness.node, "sue").await.ask("GET", "/v1/channels").send().await.good();
+    let admin = Agent::sign_in(&harness.node, "sue").await.request("GET", "/v1/channels").send().await.good();
     assert_eq!(admin["channels"].as_array().map(Vec::len), Some(2));
-    assert_eq!(ask("GET", &format!("{}/v1/channels", harness.node.staff())).send().await.status, 401);
-    assert_eq!(ask("GET", &format!("{}/v1/channels", harness.node.public())).send().await.status, 404);
+    assert_eq!(
+        http_request("GET", &format!("{}/v1/channels", harness.node.staff())).send().await.status,
+        401
+    );
+    assert_eq!(
+        http_request("GET", &format!("{}/v1/channels", harness.node.public())).send().await.status,
+        404
+    );
 }
 
 #[tokio::test]
@@ -176,7 +185,7 @@ async fn a_failed_finding_fails_the_test_in_the_console_as_on_the_command_line()
     let api = Mock::start(|_, _| json!({"data": []}).to_string().into_response()).await;
     let harness = Harness::builder(&[]).tables(&whatsapp_toml("wa", APP_SECRET, &api)).start().await;
     let admin = Agent::sign_in(&harness.node, "sue").await;
-    let result = admin.ask("POST", "/v1/admin/integrations/channel/wa/test").send().await.good();
+    let result = admin.request("POST", "/v1/admin/integrations/channel/wa/test").send().await.good();
     assert_eq!((&result["ok"], &result["stage"]), (&json!(false), &json!("configuration")), "{result}");
     assert!(result["detail"].as_str().is_some_and(|detail| detail.contains("No app is subscribed")));
 }

@@ -8,7 +8,7 @@ use super::gateway::{
     APP_SECRET, Mock, accepting_api, batch, has_metric, inbound_texts, post, signature, text, whatsapp_toml,
 };
 use super::support::Harness;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 
 async fn shared(upstream: &Mock, share: u32) -> Harness {
     let channel = whatsapp_toml("wa", APP_SECRET, &accepting_api().await);
@@ -33,7 +33,7 @@ async fn authentic_requests_are_forwarded_unchanged_with_the_upstreams_response(
     let upstream = upstream.await;
     let harness = shared(&upstream, 0).await;
     let body = format!("{}\n ", batch(&[("wa", vec![text("12025550101", "in-1")])]));
-    let unsigned = ask("POST", &format!("{}/channels/wa", harness.node.public())).text(body.clone());
+    let unsigned = http_request("POST", &format!("{}/channels/wa", harness.node.public())).text(body.clone());
     assert_eq!(unsigned.send().await.status, 403);
     let answer = post(&harness, "wa", &body).await;
     assert_eq!((answer.status, answer.text.as_str()), (202, "thanks"));

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::gateway::has_metric;
 use super::support::Harness;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 
 const CARD: &str = "4111 1111 1111 1111";
@@ -146,7 +146,7 @@ async fn the_bind_follows_the_configuration_and_its_failure_is_reported() {
         });
         let channel = channel.await;
         let tried = harness.node.command_line(&["channel", "try", "smpp", "--wait", "0"]).await;
-        let metrics = ask("GET", &format!("{}/metrics", harness.node.ops())).send().await.text;
+        let metrics = http_request("GET", &format!("{}/metrics", harness.node.ops())).send().await.text;
         let gauge = metrics.lines().find(|line| line.contains("reason=\"disconnected\"")).expect("the gauge");
         (
             channel,

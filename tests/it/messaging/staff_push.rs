@@ -12,7 +12,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
@@ -25,16 +25,17 @@ const TABLES: &str = "[service.care]\nunit = 'demo'\nqueue = 'sales'\nasync = tr
 /// Signs in on a new device, which then subscribes.
 async fn phone(node: &Node, simulator: &Simulator, name: &str, device: &str) -> (Agent, Device) {
     let body = json!({"agent": name, "password": PASSWORD, "device": device});
-    let signed_in = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+    let signed_in =
+        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
     let agent = Agent::with_token(node, signed_in["token"].as_str().expect("a token"));
-    let settings = agent.ask("GET", SETTINGS).send().await.good();
+    let settings = agent.request("GET", SETTINGS).send().await.good();
     let browser = simulator.device(Push::Web);
     browser
         .expect_key(URL_SAFE_NO_PAD.decode(settings["push_key"].as_str().expect("a key")).expect("Base64"));
     let given = browser.registration();
     let keys = &given["keys"];
     let body = json!({"endpoint": given["endpoint"], "p256dh": keys["p256dh"], "auth": keys["auth"]});
-    assert_eq!(agent.ask("PUT", PUSH).json(&body).send().await.status, 204);
+    assert_eq!(agent.request("PUT", PUSH).json(&body).send().await.status, 204);
     (agent, browser)
 }
 
@@ -44,7 +45,7 @@ async fn first_push(device: &Device) -> Value {
 }
 
 async fn set_quiet(agent: &Agent, hours: &Value) -> u16 {
-    agent.ask("PUT", SETTINGS).json(&json!({"quiet_hours": hours})).send().await.status
+    agent.request("PUT", SETTINGS).json(&json!({"quiet_hours": hours})).send().await.status
 }
 
 #[tokio::test]
@@ -53,7 +54,8 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
     let node =
         Plan::new().center(&format!("{}{TABLES}{}", center(), simulator.push_toml(Push::Web))).start().await;
     let (_, bens_lost) = phone(&node, &simulator, "ben", "lost").await;
-    let sign_out = ask("POST", &format!("{}/v1/admin/agents/ben/sign-out", node.staff())).bearer(KEY);
+    let sign_out =
+        http_request("POST", &format!("{}/v1/admin/agents/ben/sign-out", node.staff())).bearer(KEY);
     assert!(sign_out.json(&json!({})).send().await.status < 300);
     let (ben, bens) = phone(&node, &simulator, "ben", "phone").await;
     let (old, sues_old) = phone(&node, &simulator, "sue", "old").await;
@@ -61,13 +63,13 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
     let (_, sues_rejecting) = phone(&node, &simulator, "sue", "rejecting").await;
     sues_rejecting.expect_key(Vec::new());
     let (_, sues) = phone(&node, &simulator, "sue", "phone").await;
-    assert_eq!(old.ask("POST", "/v1/sign-out").send().await.status, 204);
-    assert_eq!(tablet.ask("DELETE", PUSH).send().await.status, 204);
+    assert_eq!(old.request("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(tablet.request("DELETE", PUSH).send().await.status, 204);
     let in_hours =
         |hours| (Timestamp::now() + SignedDuration::from_hours(hours)).strftime("%H:00").to_string();
     let quiet = json!({"zone": "UTC", "from": in_hours(-1), "until": in_hours(2), "days": []});
     assert_eq!(set_quiet(&ben, &quiet).await, 204);
-    assert_eq!(ben.ask("GET", SETTINGS).send().await.good()["quiet_hours"], quiet);
+    assert_eq!(ben.request("GET", SETTINGS).send().await.good()["quiet_hours"], quiet);
 
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -78,7 +80,11 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
     for (act, body) in
         [("park", json!({})), ("pull", json!({})), ("transfer", json!({"agent": "ben"})), ("notes", note)]
     {
-        ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{}/{act}", customer.session))
+            .json(&body)
+            .send()
+            .await
+            .good();
     }
     let mention = first_push(&sues).await;
     assert_eq!(mention["body"], "A colleague mentioned you");
@@ -102,7 +108,7 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
         assert_eq!(set_quiet(&ben, &invalid).await, 422, "{key}");
     }
     let foreign = json!({"endpoint": "https://push.invalid/a", "p256dh": "", "auth": ""});
-    assert_eq!(ben.ask("PUT", PUSH).json(&foreign).send().await.json()["field"], "endpoint");
+    assert_eq!(ben.request("PUT", PUSH).json(&foreign).send().await.json()["field"], "endpoint");
 }
 
 #[test]

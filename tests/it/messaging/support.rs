@@ -5,7 +5,7 @@ use std::future::ready;
 use holdfast_simulator::{Kind, Message, Phone, Push, Simulator};
 use serde_json::{Value, json};
 
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
@@ -88,8 +88,8 @@ impl Harness {
     }
 
     /// A request to the staff listener with the API key.
-    pub fn staff(&self, method: &str, path: &str) -> Ask {
-        ask(method, &format!("{}{path}", self.node.staff())).bearer(KEY)
+    pub fn staff(&self, method: &str, path: &str) -> HttpRequest {
+        http_request(method, &format!("{}{path}", self.node.staff())).bearer(KEY)
     }
 
     /// The listed conversations of a phone, newest first. The list may lag; [`Self::session`] waits.
@@ -142,19 +142,19 @@ impl Harness {
 
     pub async fn ready_agent(&self, name: &str) -> Agent {
         let agent = Agent::sign_in(&self.node, name).await;
-        agent.ask("POST", "/v1/agents/me/state").json(&json!({"state": "ready"})).send().await.good();
+        agent.request("POST", "/v1/agents/me/state").json(&json!({"state": "ready"})).send().await.good();
         agent
     }
 
     /// Waits for the offer of a conversation, and accepts it.
     pub async fn accept(&self, agent: &Agent, session: &str) {
         let offer = until("the offer", || async {
-            let me = agent.ask("GET", "/v1/agents/me").send().await.good();
+            let me = agent.request("GET", "/v1/agents/me").send().await.good();
             let offer = me["offers"].as_array()?.iter().find(|offer| offer["session"] == session)?;
             offer["reservation"].as_str().map(str::to_owned)
         });
         let path = format!("/v1/offers/{}/accept", offer.await);
-        agent.ask("POST", &path).json(&json!({"session": session})).send().await.good();
+        agent.request("POST", &path).json(&json!({"session": session})).send().await.good();
     }
 
     /// Waits for the first matching message on a phone.

@@ -26,7 +26,7 @@ fn account(name: &str, unit: &str, role: &str) -> String {
 }
 
 async fn post(agent: &Agent, session: &str, act: &str, body: Value) -> Answer {
-    agent.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await
+    agent.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await
 }
 
 impl Team {
@@ -64,7 +64,7 @@ async fn one_of_two_guarded_files_is_sent_and_a_retry_returns_its_result() {
     let path =
         format!("/v1/sessions/{}/files?id=f&name=a.png&after={after}&unless_answered=true", team.session);
     let upload =
-        |agent: &Agent| agent.ask("POST", &path).text_body(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec());
+        |agent: &Agent| agent.request("POST", &path).text_body(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec());
     let (first, second) = tokio::join!(upload(&team.ann).send(), upload(&team.ben).send());
     let (winner, won, lost) =
         if first.status == 200 { (&team.ann, first, second) } else { (&team.ben, second, first) };
@@ -168,7 +168,7 @@ async fn spam_gets_no_follow_up_or_survey_and_a_mention_outlasts_it() {
     team.act(&team.ann, "conclude", json!({"spam": true})).await.good();
     team.harness.event(&team.session, |event| event["type"] == "follow_up_resolved").await;
     team.harness.event(&team.session, |event| event["type"] == "stopped").await;
-    let status = team.ben.ask("GET", &format!("/v1/sessions/{}", team.session)).send().await.good();
+    let status = team.ben.request("GET", &format!("/v1/sessions/{}", team.session)).send().await.good();
     assert_eq!(
         (&status["head"]["disposition"], &status["head"]["mentions"]),
         (&json!("spam"), &json!(["ben"]))
@@ -205,7 +205,7 @@ async fn the_first_reply_to_a_left_message_is_emailed_and_the_customer_sees_no_i
     post(&ann, &customer.session, "messages", json!({"text": "It arrives today."})).await.good();
     post(&ann, &customer.session, "conclude", json!({})).await.good();
     assert!(smtp.first_message().await.contains("It arrives today."));
-    let seen = json!([customer.events().await, customer.ask("GET", "").send().await.good()]).to_string();
+    let seen = json!([customer.events().await, customer.request("GET", "").send().await.good()]).to_string();
     assert!(!seen.contains("inbox") && !seen.contains("assignee"), "{seen}");
 }
 
@@ -222,7 +222,7 @@ async fn the_whole_unit_sees_the_work_of_a_removed_queue_and_assignee() {
     let request = team.harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
     request.text(active.text.replace(&removed, "")).send().await.good();
     until("the unattended conversation", || async {
-        let list = team.ben.ask("GET", "/v1/inbox?view=unattended").send().await;
+        let list = team.ben.request("GET", "/v1/inbox?view=unattended").send().await;
         list.text.contains(&team.session).then_some(())
     })
     .await;

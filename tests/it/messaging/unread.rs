@@ -5,7 +5,7 @@ use std::future::ready;
 use serde_json::{Value, json};
 
 use super::push::{Receiver, ec_key, register, reply, start, wait_for};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Customer, Node, Socket};
@@ -32,11 +32,11 @@ async fn pushed(receiver: &Receiver, path: &str) {
 
 async fn close(node: &Node, session: &str) {
     let url = format!("{}/v1/sessions/{session}/close", node.staff());
-    ask("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
+    http_request("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
 }
 
 async fn read(customer: &Customer, id: &str, seq: u64) -> Answer {
-    customer.ask("POST", "/notices").json(&json!({"id": id, "kind": "read", "seq": seq})).send().await
+    customer.request("POST", "/notices").json(&json!({"id": id, "kind": "read", "seq": seq})).send().await
 }
 
 async fn receipts(customer: &Customer) -> Vec<Value> {
@@ -57,7 +57,7 @@ async fn a_reply_that_only_a_background_connection_receives_is_notified() {
             "/page-view" => drop(socket),
             "/closed" => close(&node, &customer.session).await,
             "/polled" => {
-                customer.ask("GET", "/events?background=true").send().await.good();
+                customer.request("GET", "/events?background=true").send().await.good();
             }
             _ => {}
         }

@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 use super::follow_ups::{listed, reply};
 use super::support::Harness;
 use crate::support::Agent;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::center;
 use crate::support::wait::until;
 
 async fn act(agent: &Agent, session: &str, act: &str, body: Value) -> Value {
-    agent.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good()
+    agent.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good()
 }
 
 /// The wait in the staff view, and in the inbox.
@@ -51,7 +51,7 @@ async fn a_canceled_reply_and_a_promise_keep_the_customers_wait_through_the_thre
 /// Waits until a view has the conversation, and returns its entry.
 async fn entry_in(agent: &Agent, view: &str, session: &str) -> Value {
     until("the conversation in the view", || async {
-        let page = agent.ask("GET", &format!("/v1/inbox?view={view}")).send().await.good();
+        let page = agent.request("GET", &format!("/v1/inbox?view={view}")).send().await.good();
         page["entries"].as_array()?.iter().find(|entry| entry["session"] == session).cloned()
     })
     .await
@@ -82,7 +82,7 @@ async fn a_conversation_with_the_bot_is_listed_and_a_reply_takes_it_over() {
     assert_eq!(harness.event(&session, |event| event["seq"] == sent["seq"]).await["type"], "message");
     let entry = entry_in(&ann, "mine", &session).await;
     assert_eq!((&entry["inbox"]["with_bot"], &entry["agent"]), (&Value::Null, &json!("ann")), "{entry}");
-    assert_eq!(ann.ask("GET", "/v1/agents/me").send().await.good()["sessions"], json!([]));
+    assert_eq!(ann.request("GET", "/v1/agents/me").send().await.good()["sessions"], json!([]));
 }
 
 #[tokio::test]
@@ -130,19 +130,19 @@ async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at
     }
 
     let away = Agent::sign_in(&harness.node, "away").await;
-    let set_away = |day: &str| away.ask("PUT", "/v1/agents/me/away").json(&json!({"until": day})).send();
+    let set_away = |day: &str| away.request("PUT", "/v1/agents/me/away").json(&json!({"until": day})).send();
     assert_eq!(set_away("next week").await.status, 422);
     assert_eq!(set_away("2020-01-01").await.status, 204);
-    let entry = ann.ask("GET", &format!("/v1/inbox/{}", sessions[0])).send().await.good();
+    let entry = ann.request("GET", &format!("/v1/inbox/{}", sessions[0])).send().await.good();
     assert_eq!(entry["inbox"]["unattended"], false);
     assert_eq!(set_away("2099-03-01").await.status, 204);
-    let colleagues = ann.ask("GET", "/v1/colleagues?agent=away").send().await.good();
+    let colleagues = ann.request("GET", "/v1/colleagues?agent=away").send().await.good();
     assert_eq!(colleagues["agents"][0]["away_until"], "2099-03-01T00:00:00.000Z");
 
     let disabled = Agent::sign_in(&harness.node, "disabled").await;
     replace_in_center(&harness, "[agent.disabled]\n", "[agent.disabled]\ndisabled = true\n").await.good();
-    assert_eq!(disabled.ask("GET", "/v1/agents/me").send().await.status, 401);
-    let sign_in = ask("POST", &format!("{}/v1/sign-in", harness.node.staff()));
+    assert_eq!(disabled.request("GET", "/v1/agents/me").send().await.status, 401);
+    let sign_in = http_request("POST", &format!("{}/v1/sign-in", harness.node.staff()));
     assert_eq!(
         sign_in.json(&json!({"agent": "disabled", "password": "holdfast-demo"})).send().await.status,
         401
@@ -154,6 +154,6 @@ async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at
     }
 
     replace_in_center(&harness, "disabled = true\n", "").await.good();
-    assert_eq!(disabled.ask("GET", "/v1/agents/me").send().await.status, 401);
-    Agent::sign_in(&harness.node, "disabled").await.ask("GET", "/v1/agents/me").send().await.good();
+    assert_eq!(disabled.request("GET", "/v1/agents/me").send().await.status, 401);
+    Agent::sign_in(&harness.node, "disabled").await.request("GET", "/v1/agents/me").send().await.good();
 }

@@ -14,7 +14,7 @@ use holdfast::types::Seq;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -79,16 +79,23 @@ async fn chat(node: &Node) -> Customer {
 }
 
 async fn close(customer: &Customer) {
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
 }
 
 async fn replay(node: &Node, token: &str, name: &str, body: &Value) -> Answer {
-    ask("POST", &format!("{}/v1/webhooks/{name}/replay", node.staff())).bearer(token).json(body).send().await
+    http_request("POST", &format!("{}/v1/webhooks/{name}/replay", node.staff()))
+        .bearer(token)
+        .json(body)
+        .send()
+        .await
 }
 
 async fn undelivered(node: &Node, token: &str) -> Vec<Value> {
-    let list =
-        ask("GET", &format!("{}/v1/records?undelivered=crm", node.staff())).bearer(token).send().await.good();
+    let list = http_request("GET", &format!("{}/v1/records?undelivered=crm", node.staff()))
+        .bearer(token)
+        .send()
+        .await
+        .good();
     list["records"].as_array().expect("records").iter().map(|record| record["session"].clone()).collect()
 }
 
@@ -102,12 +109,12 @@ async fn each_audience_gets_the_events_of_the_api_in_order() {
     let customer = chat(&node).await;
     let session = format!("{}/v1/sessions/{}", node.staff(), customer.session);
     let aside = json!({"text": "Aside", "audience": "staff"});
-    ask("POST", &format!("{session}/messages")).bearer(KEY).json(&aside).send().await.good();
+    http_request("POST", &format!("{session}/messages")).bearer(KEY).json(&aside).send().await.good();
     close(&customer).await;
 
     let for_staff = consumer.received("/staff", 4).await;
     let for_public = consumer.received("/public", 2).await;
-    let transcript = ask("GET", &format!("{session}/transcript")).bearer(KEY).send().await.good();
+    let transcript = http_request("GET", &format!("{session}/transcript")).bearer(KEY).send().await.good();
     let views = [
         (for_staff, transcript["events"].as_array().unwrap().clone(), &["created", "message", "stopped"][..]),
         (for_public, customer.events().await, &["message", "closed"][..]),
@@ -187,13 +194,13 @@ async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
     *consumer.status.lock() = StatusCode::SERVICE_UNAVAILABLE;
     let crm = webhook(&url, "crm", "events = ['message']");
     let node = Plan::new().center(&[center(), SERVICE.into(), crm].concat()).start().await;
-    let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(
         page.contains("name=\"crm\",outcome=\"failed\"} 0\n"),
         "the first failure must be an increase: {page}"
     );
     let backlog = async || {
-        let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
         ["holdfast_deliveries_pending", "holdfast_delivery_oldest_timestamp_seconds"].map(|name| {
             let series = format!("{name}{{kind=\"webhook\",name=\"crm\"}} ");
             page.lines().find_map(|line| line.strip_prefix(&series)?.parse::<i64>().ok())

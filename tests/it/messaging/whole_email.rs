@@ -63,7 +63,7 @@ pub(super) async fn post_form(
         body.extend(head.bytes().chain(content.iter().copied()));
     }
     body.extend(b"\r\n--b--\r\n");
-    let request = agent.ask("POST", path).header("content-type", "multipart/form-data; boundary=b");
+    let request = agent.request("POST", path).header("content-type", "multipart/form-data; boundary=b");
     request.header("idempotency-key", key).text_body(body).send().await
 }
 
@@ -79,7 +79,7 @@ impl Office {
     }
 
     async fn events(&self, path: &str, key: &str, value: Value) -> Vec<Value> {
-        let transcript = self.ann.ask("GET", &format!("{path}/events")).send().await.good();
+        let transcript = self.ann.request("GET", &format!("{path}/events")).send().await.good();
         let events = transcript["events"].as_array().expect("events");
         events.iter().filter(|event| event[key] == value).cloned().collect()
     }
@@ -92,7 +92,7 @@ impl Office {
     }
 
     async fn post(&self, path: &str) -> Answer {
-        self.ann.ask("POST", path).json(&json!({})).send().await
+        self.ann.request("POST", path).json(&json!({})).send().await
     }
 
     async fn email(&self, index: usize) -> String {
@@ -110,7 +110,10 @@ async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
     let office = office().await;
     office.smtp.record.lock().recipient_replies = vec!["550 5.1.1 unknown"];
     let signature = json!({"signature": "**Annie**"});
-    assert_eq!(office.ann.ask("PUT", "/v1/agents/me/signature").json(&signature).send().await.status, 204);
+    assert_eq!(
+        office.ann.request("PUT", "/v1/agents/me/signature").json(&signature).send().await.status,
+        204
+    );
     let email = json!({"text": "See ![it](file:2)", "cc": ["max@example.org"], "bcc": ["lee@example.org"]});
     let path = office.start("fast", email, &[NOTES, PICTURE]).await;
     office.wait_for(&path, "failed", 3).await;
@@ -130,7 +133,7 @@ async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
 
     let redact = format!("{path}/messages/{seq}/redact");
     let sue = Agent::sign_in(&office.node, "sue").await;
-    sue.ask("POST", &redact).json(&json!({})).send().await.good();
+    sue.request("POST", &redact).json(&json!({})).send().await.good();
     let redacted = office.events(&path, "type", json!("message")).await.remove(0);
     assert_eq!(redacted["envelope"]["to"], json!(["kim@example.org"]));
 
@@ -203,10 +206,10 @@ async fn a_rejected_email_leaves_no_event() {
     }
     let stranger = Agent::sign_in(&office.node, "fay").await;
     assert_eq!(send(&stranger, (&messages, "key"), &json!({"text": "A"}), &[NOTES]).await.status, 404);
-    assert_eq!(stranger.ask("GET", "/v1/channels/slow/email").send().await.status, 404);
+    assert_eq!(stranger.request("GET", "/v1/channels/slow/email").send().await.status, 404);
     assert_eq!(office.events(&path, "type", json!("message")).await.len(), 1);
     assert!(office.events(&path, "kind", json!("file")).await.is_empty());
-    let channel = office.ann.ask("GET", "/v1/channels/slow/email").send().await.good();
+    let channel = office.ann.request("GET", "/v1/channels/slow/email").send().await.good();
     assert_eq!(channel, json!({"whole": true, "from": "slow@shop.test", "signature": "Ann at Shop"}));
 }
 

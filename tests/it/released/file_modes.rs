@@ -43,12 +43,18 @@ async fn old_and_new_files_with_customer_data_are_private() {
 
     let customer = Customer::create(&node, "support").await;
     let staff = Agent::with_token(&node, KEY);
-    customer.ask("POST", "/files?name=passport.txt").text("A passport").send().await.good();
+    customer.request("POST", "/files?name=passport.txt").text("A passport").send().await.good();
     customer.send("m1", "marzipan").await.good();
     // An open conversation is indexed again only after a delay.
-    customer.ask("POST", "/close").json(&serde_json::json!({})).send().await.good();
+    customer.request("POST", "/close").json(&serde_json::json!({})).send().await.good();
     until("a new index segment", || async {
-        staff.ask("GET", "/v1/records?q=marzipan").send().await.text.contains(&customer.session).then_some(())
+        staff
+            .request("GET", "/v1/records?q=marzipan")
+            .send()
+            .await
+            .text
+            .contains(&customer.session)
+            .then_some(())
     })
     .await;
     until("private files", || ready((readable_files(&data) == ["unrelated.txt"]).then_some(()))).await;

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-fn records(node: &Node, query: &str) -> Ask {
-    ask("GET", &format!("{}/v1/records?{query}", node.staff())).bearer(KEY)
+fn records(node: &Node, query: &str) -> HttpRequest {
+    http_request("GET", &format!("{}/v1/records?{query}", node.staff())).bearer(KEY)
 }
 
 async fn count(node: &Node, query: &str) -> usize {
@@ -26,7 +26,7 @@ async fn record_filters_match_what_is_stored() {
         json!({"service": "support", "contact": {"email": "cora@example.com", "first name": "Cora"}});
     let customer = Customer::create_with(&node, &creation).await;
     ann.accept(&mut desk, &customer.session).await;
-    let conclude = ann.ask("POST", &format!("/v1/sessions/{}/conclude", customer.session));
+    let conclude = ann.request("POST", &format!("/v1/sessions/{}/conclude", customer.session));
     conclude.json(&json!({"disposition": "Call back"})).send().await.good();
     until("the record", || async { (count(&node, "agent=ann&state=closed").await == 1).then_some(()) }).await;
     for (query, found) in [
@@ -68,12 +68,12 @@ async fn unknown_parameters_are_ignored_and_named_in_a_header() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     for (request, status, ignored) in [
-        (customer.ask("GET", "/events?from=0"), 200, None),
-        (customer.ask("GET", "/events?t=123&a%0D%0Ab=1"), 200, Some("a%0D%0Ab, t")),
-        (customer.ask("GET", "/events?from=1000&from=1"), 200, Some("from")),
-        (customer.ask("GET", "/transcript?from=0"), 200, Some("from")),
+        (customer.request("GET", "/events?from=0"), 200, None),
+        (customer.request("GET", "/events?t=123&a%0D%0Ab=1"), 200, Some("a%0D%0Ab, t")),
+        (customer.request("GET", "/events?from=1000&from=1"), 200, Some("from")),
+        (customer.request("GET", "/transcript?from=0"), 200, Some("from")),
         (records(&node, "cursor=null&v=2"), 200, Some("cursor, v")),
-        (upgrade(customer.ask("GET", "/ws?v=2")), 101, Some("v")),
+        (upgrade(customer.request("GET", "/ws?v=2")), 101, Some("v")),
     ] {
         let (got, headers, _) = request.raw().await;
         let named = headers.get("x-ignored-parameters").map(|names| names.to_str().expect("ASCII"));
@@ -81,7 +81,7 @@ async fn unknown_parameters_are_ignored_and_named_in_a_header() {
     }
 }
 
-fn upgrade(request: Ask) -> Ask {
+fn upgrade(request: HttpRequest) -> HttpRequest {
     let request = request.header("connection", "upgrade").header("upgrade", "websocket");
     request.header("sec-websocket-version", "13").header("sec-websocket-key", "AAAAAAAAAAAAAAAAAAAAAA==")
 }
@@ -98,11 +98,11 @@ async fn data_for_programs_is_kept_byte_for_byte() {
         ("/notices", json!({"id": "j", "kind": "custom", "name": "json", "data": "[\"a\u{85}b\"]"})),
     ] {
         for repeated in [false, true] {
-            assert_eq!(customer.ask("POST", path).json(&body).send().await.good()["repeated"], repeated);
+            assert_eq!(customer.request("POST", path).json(&body).send().await.good()["repeated"], repeated);
         }
     }
     let url = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
-    let stored = ask("GET", &url).bearer(KEY).send().await.text;
+    let stored = http_request("GET", &url).bearer(KEY).send().await.text;
     assert_eq!(stored.matches(&json!(data).to_string()).count(), 4, "{stored}");
     let escaped = Value::from(r#"["a\u0085b"]"#).to_string();
     assert!(stored.contains(&escaped), "a control character in JSON is escaped: {stored}");

@@ -18,7 +18,7 @@ use holdfast_statistics::{maintenance, transfer};
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{self, Plan};
 use crate::support::provider::{CLIENT, Provider, REDIRECT};
 
@@ -105,6 +105,7 @@ async fn a_stored_sso_subject_finds_its_account() {
     let code = provider.signs_in("c1", (verifier, nonce), &json!({"sub": "u-2", "email": "new@example.com"}));
     let body =
         json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT, "device": "test"});
-    let signed_in = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+    let signed_in =
+        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
     assert_eq!(signed_in["agent"], "ben");
 }

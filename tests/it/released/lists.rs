@@ -8,7 +8,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::support::Node;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 
 /// A sorted set of names.
 pub type Names = BTreeSet<String>;
@@ -92,7 +92,7 @@ pub fn expect_taken(program: &Path, settings: &str) {
 
 /// The name and type of every metric, and the label names of every metric that has a sample.
 pub async fn metrics(node: &Node) -> Names {
-    let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let of_line = |line: &str| {
         if let Some(kind) = line.strip_prefix("# TYPE ") {
             return kind.to_owned();

@@ -4,15 +4,15 @@ use serde_json::json;
 
 use super::story::Names;
 use crate::support::Node;
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::KEY;
 use crate::support::wait::until;
 
 /// The address in the record `s`. Below level 3, it is also part of a list's key.
 pub const ADDRESS: &str = "cora@example.com";
 
-fn staff(node: &Node, method: &str, path: &str) -> Ask {
-    ask(method, &format!("{}{path}", node.staff())).bearer(KEY)
+fn staff(node: &Node, method: &str, path: &str) -> HttpRequest {
+    http_request(method, &format!("{}{path}", node.staff())).bearer(KEY)
 }
 
 /// Waits for the backfills, and verifies the store.

@@ -27,7 +27,7 @@ async fn upgrade(data: &Path, options: &[&str]) -> (bool, String) {
 }
 
 async fn get(node: &Node, path: &str) -> Value {
-    Agent::with_token(node, KEY).ask("GET", path).send().await.good()
+    Agent::with_token(node, KEY).request("GET", path).send().await.good()
 }
 
 async fn sources(node: &Node) -> Vec<Value> {
@@ -113,9 +113,9 @@ async fn text_that_the_first_release_stored_unmasked_does_not_become_searchable(
     let body = json!({"service": "support", "data": {"customer.card": card}});
     let customer = Customer::create_with(&node, &body).await;
     customer.send("m1", &format!("Charge {card} or {iban} for the marzipan")).await.good();
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     let found = async |node: &Node, query: &str| {
-        let page = Agent::with_token(node, KEY).ask("GET", &format!("/v1/records?{query}")).send().await;
+        let page = Agent::with_token(node, KEY).request("GET", &format!("/v1/records?{query}")).send().await;
         page.text.contains(&customer.session).then_some(page.text)
     };
     let queries = [format!("q={card}"), format!("q={iban}"), format!("data.customer.card={card}")];
@@ -155,7 +155,8 @@ async fn the_migration_happens_once_and_keeps_the_warning_about_overwritten_chan
     let mut node = Node::start().await;
     let edits =
         json!({"edits": [{"section": "unit", "name": "extra", "create": true, "set": {"title": "Extra"}}]});
-    let edit = Agent::with_token(&node, KEY).ask("POST", "/v1/admin/config/changes").header("if-match", "1");
+    let edit =
+        Agent::with_token(&node, KEY).request("POST", "/v1/admin/config/changes").header("if-match", "1");
     edit.json(&edits).send().await.good();
     let file = node.admin("PUT", "/v1/config?force=changes").header("if-match", "\"2\"").text(center());
     file.send().await.good();

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::story::releases;
 use super::{below_level_3, open};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node};
@@ -22,7 +22,7 @@ async fn statistics(node: &Node, arguments: &str) -> (i32, String) {
 async fn upgrade_and_report(folder: &Path) {
     let node = open(folder).await;
     let key = Agent::with_token(&node, KEY);
-    let records = key.ask("GET", "/v1/records?from=2020-01-01&limit=100").send().await.good();
+    let records = key.request("GET", "/v1/records?from=2020-01-01&limit=100").send().await.good();
     let records = records["records"].as_array().expect("a list");
     let day = |record: Option<&Value>| {
         record.and_then(|record| record["started"].as_str()).expect("a time")[..10].to_owned()
@@ -35,7 +35,7 @@ async fn upgrade_and_report(folder: &Path) {
     // A conversation that began just before the kill is listed by its new owner, and is then counted from the
     // change feed, possibly after the backfill.
     let totals = until("every conversation in the report", || async {
-        let mut report = key.ask("GET", &report).send().await.good();
+        let mut report = key.request("GET", &report).send().await.good();
         let totals = report["total"]["metrics"].take();
         (report["backfilling"] == false && totals["started"] == records.len()).then_some(totals)
     })
@@ -59,7 +59,7 @@ async fn a_rebuild_after_the_migration_adds_received_and_resolved_to_the_days_of
     let days = "--from 2026-12-25 --to 2027-01-31";
     let totals = async || {
         let path = "/v1/statistics?from=2026-12-25&to=2027-01-31";
-        key.ask("GET", path).send().await.good()["total"]["metrics"].take()
+        key.request("GET", path).send().await.good()["total"]["metrics"].take()
     };
     let before = totals().await;
     for action in ["check", "rebuild", "check"] {
@@ -97,7 +97,7 @@ async fn only_admins_check_and_rebuild_and_only_valid_ranges() {
 
     let agent = Agent::sign_in(&node, "ann").await;
     for (method, path) in [("GET", "status"), ("GET", "check"), ("POST", "rebuild")] {
-        let request = || ask(method, &format!("{}/statistics/{path}", node.ops()));
+        let request = || http_request(method, &format!("{}/statistics/{path}", node.ops()));
         assert_eq!(request().send().await.status, 401);
         assert_eq!(request().bearer(&agent.token).send().await.status, 403);
     }

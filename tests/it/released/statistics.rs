@@ -15,7 +15,7 @@ async fn conversations_of_earlier_releases_have_statistics_after_the_migration()
         let staff = Agent::with_token(&node, KEY);
         let statistics = |name: &str| {
             let session = names[name].as_str().expect("a session");
-            staff.ask("GET", &format!("/v1/records/{session}/statistics")).send()
+            staff.request("GET", &format!("/v1/records/{session}/statistics")).send()
         };
 
         // Ben has replied once, and has also written to his colleagues.

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::story::{SECRETS, pack, plan_with_receiver, read, releases};
 use super::{clock, extract};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -59,7 +59,7 @@ async fn list(node: &Node, filter: &str) -> Vec<String> {
     let mut sessions = Vec::new();
     let mut cursor = String::new();
     loop {
-        let page = staff.ask("GET", &format!("/v1/records?{filter}&limit=2{cursor}")).send().await.good();
+        let page = staff.request("GET", &format!("/v1/records?{filter}&limit=2{cursor}")).send().await.good();
         let records = page["records"].as_array().expect("records");
         sessions.extend(records.iter().map(|record| record["session"].as_str().expect("an id").to_owned()));
         let Some(next) = page["cursor"].as_str() else { return sessions };
@@ -99,11 +99,11 @@ async fn fill_buckets(node: &Node) {
     let staff = Agent::with_token(node, KEY);
     let busy = Customer::create(node, "support").await;
     let sent = busy.send("m1", "A secret").await.good();
-    busy.ask("POST", "/close").json(&json!({})).send().await.good();
+    busy.request("POST", "/close").json(&json!({})).send().await.good();
     until("the record", || async { list(node, "service=support&state=closed").await.pop() }).await;
     let path = format!("/v1/sessions/{}/messages/{}/redact", busy.session, sent["seq"]);
     for _ in 0..BUSY_AFTER + 100 {
-        staff.ask("POST", &path).json(&json!({})).send().await.good();
+        staff.request("POST", &path).json(&json!({})).send().await.good();
     }
     Customer::create(node, "support").await;
     Customer::create(node, "support").await;
@@ -119,12 +119,12 @@ async fn leave_deliveries_pending(node: &Node, folder: &Path, received: &Receive
     let body = json!({"channel": {"from": {"id": "visitor-1"}, "messageId": "m-1"}, "text": "Hello"});
     let secret = secrets["secret"].as_str().expect("a secret");
     let signature = hex(&hmac_sha256(secret.as_bytes(), body.to_string().as_bytes()));
-    let webhook = ask("POST", &format!("{}/channels/partner", node.public()));
+    let webhook = http_request("POST", &format!("{}/channels/partner", node.public()));
     webhook.header("x-hub-signature-256", &signature).json(&body).send().await.good();
     let staff = Agent::with_token(node, KEY);
     let session = session_on(node, "partner").await;
     let post = async |session: &str, act: &str, body: Value| {
-        staff.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
+        staff.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
     };
     for text in REPLIES {
         post(&session, "messages", json!({"text": text})).await;
@@ -132,7 +132,12 @@ async fn leave_deliveries_pending(node: &Node, folder: &Path, received: &Receive
     received.position(&["Outbound"]).await;
 
     let customer = Customer::create(node, "inbox").await;
-    customer.ask("PUT", "/push/phone").json(&json!({"kind": "custom", "token": DEVICE})).send().await.good();
+    customer
+        .request("PUT", "/push/phone")
+        .json(&json!({"kind": "custom", "token": DEVICE}))
+        .send()
+        .await
+        .good();
     post(&customer.session, "messages", json!({"text": "Are you there?"})).await;
     received.position(&[DEVICE]).await;
 }
@@ -186,7 +191,7 @@ async fn an_sms_part_that_a_release_stored_is_joined_with_the_next() {
     for_each_release(async |node, folder, _| {
         deliver_sms_part(node, folder, 1).await;
         let path = format!("/v1/sessions/{}/transcript", session_on(node, "smpp").await);
-        let transcript = Agent::with_token(node, KEY).ask("GET", &path).send().await.text;
+        let transcript = Agent::with_token(node, KEY).request("GET", &path).send().await.text;
         assert!(transcript.contains(&long_text()), "{transcript}");
     })
     .await;
@@ -198,7 +203,7 @@ async fn the_list_buckets_of_a_release_are_merged_with_new_entries() {
         let mut expected = list(node, "service=support").await;
         assert_eq!(expected.len(), 4);
         // The change lists an entry of a bucket in the month too.
-        let tag = Agent::with_token(node, KEY).ask("POST", &format!("/v1/sessions/{}/tags", expected[0]));
+        let tag = Agent::with_token(node, KEY).request("POST", &format!("/v1/sessions/{}/tags", expected[0]));
         tag.json(&json!({"add": ["refund"]})).send().await.good();
         expected.insert(0, Customer::create(node, "support").await.session);
         until("each entry once", || async {

@@ -8,7 +8,7 @@ use jiff::{Timestamp, ToSpan as _};
 use serde_json::Value;
 
 use super::support::{error, get};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
@@ -33,7 +33,7 @@ fn path(query: &str) -> String {
 }
 
 async fn download(caller: &Agent, dataset: &str) -> Rows {
-    let response = caller.ask("GET", &path(&format!("dataset={dataset}"))).send().await;
+    let response = caller.request("GET", &path(&format!("dataset={dataset}"))).send().await;
     assert_eq!(
         (response.status, response.kind.as_str()),
         (200, "text/csv; charset=utf-8"),
@@ -109,13 +109,14 @@ async fn datasets_add_up_to_the_report(sue: &Agent, total: &Value) {
         assert_eq!(number(&fact["SESSION_DURATION"]), number(&conversation["resolution_ms"]) / 1_000);
     }
 
-    let (_, headers, body) = sue.ask("GET", &path("dataset=intervals&format=parquet")).raw().await;
+    let (_, headers, body) = sue.request("GET", &path("dataset=intervals&format=parquet")).raw().await;
     assert_eq!(
         headers["content-disposition"],
         format!("attachment; filename=\"intervals-{}.parquet\"", days().0)
     );
     assert!(body.starts_with(b"PAR1") && body.ends_with(b"PAR1"));
-    let (_, _, body) = sue.ask("GET", &path("dataset=participants&separator=semicolon&bom=true")).raw().await;
+    let (_, _, body) =
+        sue.request("GET", &path("dataset=participants&separator=semicolon&bom=true")).raw().await;
     assert!(body.starts_with("\u{feff}local_date;zone;session;".as_bytes()));
 }
 
@@ -147,13 +148,13 @@ async fn invalid_requests_are_explained(sue: &Agent) {
 
 async fn only_supervisors_export_and_only_their_units(node: &Node, sue: &Agent) {
     let url = format!("{}/v1/config", node.ops());
-    let center = ask("GET", &url).bearer(&sue.token).send().await.text;
+    let center = http_request("GET", &url).bearer(&sue.token).send().await.text;
     let password = center.lines().find(|line| line.starts_with("password")).expect("a password");
     let more = [("otto", "supervisor", "other"), ("ada", "admin", "demo")].map(|(name, role, unit)| {
         format!("[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{password}\n")
     });
     let center = format!("{center}\n[unit.other]\ntitle = 'Other'\n{}", more.concat());
-    ask("PUT", &url).bearer(&sue.token).header("if-match", "1").text(center).send().await.good();
+    http_request("PUT", &url).bearer(&sue.token).header("if-match", "1").text(center).send().await.good();
 
     let otto = Agent::sign_in(node, "otto").await;
     for dataset in DATASETS {
@@ -167,7 +168,7 @@ async fn only_supervisors_export_and_only_their_units(node: &Node, sue: &Agent) 
         );
     }
     assert_eq!(
-        ask("GET", &format!("{}{}", node.staff(), path("dataset=intervals"))).send().await.status,
+        http_request("GET", &format!("{}{}", node.staff(), path("dataset=intervals"))).send().await.status,
         401
     );
     for words in [["agent:sue", "chat_session_fact"], ["agent:ann", "refused"]] {
@@ -185,7 +186,7 @@ async fn the_command_line_downloads(node: &Node, sue: &Agent) {
         command.env("HOLDFAST_KEY", &sue.token).current_dir(node.scratch());
         run(command)
     };
-    let expected = sue.ask("GET", &path("dataset=conversations")).send().await.text;
+    let expected = sue.request("GET", &path("dataset=conversations")).send().await.text;
     assert_eq!(String::from_utf8_lossy(&export(&[]).await.stdout), expected);
     assert!(export(&["--output", "all.parquet"]).await.status.success());
     let failed = export(&["--output", "all.parquet", "--zone", "Nowhere"]).await;
@@ -212,7 +213,7 @@ async fn the_nightly_export_is_written(node: &Node, location: &Path) {
         assert_eq!(mode(&day.join("part-0.parquet")), default, "analysts can read it");
     }
     until("the export's age", || async {
-        let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let age = metrics.lines().find_map(|line| line.strip_prefix("holdfast_export_age_seconds "))?;
         (age != "0").then_some(())
     })
@@ -223,6 +224,7 @@ async fn the_nightly_export_is_written(node: &Node, location: &Path) {
 async fn sample_data_leaves_a_store_in_use_unchanged() {
     let node = Plan::new().at_level_6().sample(5, 1).start().await;
     assert!(node.log().contains("--sample-data is ignored because the store is not empty"));
-    let records = Agent::with_token(&node, crate::support::node::KEY).ask("GET", "/v1/records").send().await;
+    let records =
+        Agent::with_token(&node, crate::support::node::KEY).request("GET", "/v1/records").send().await;
     assert_eq!(records.good()["records"], serde_json::json!([]));
 }

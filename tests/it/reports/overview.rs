@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::support::{error, get, post, report};
 use crate::messaging::support::{Harness, SERVICE};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -81,7 +81,7 @@ impl Day {
              From: {name}@example.org\r\nTo: help@example.com\r\nMessage-ID: <{name}@example.org>\r\n\
              Subject: {name}\r\n\r\nWhere is my parcel?\r\n"
         );
-        assert_eq!(ask("POST", &self.mailbox).json(&json!(email)).send().await.status, 200);
+        assert_eq!(http_request("POST", &self.mailbox).json(&json!(email)).send().await.status, 200);
         let session = until("the email in the inbox", || async {
             let page = get(&self.ann, "/v1/inbox?view=open").await;
             let entry = page["entries"].as_array()?.iter().find(|entry| entry["subject"] == name)?;
@@ -112,7 +112,7 @@ impl Day {
         let (customer, chat) = self.chat().await;
         self.harness.accept(&self.ann, &chat.session).await;
         let in_chat = self.answer(&self.ann, &chat).await;
-        customer.ask("POST", "/data").json(&json!({"set": {"customer.stars": "5"}})).send().await.good();
+        customer.request("POST", "/data").json(&json!({"set": {"customer.stars": "5"}})).send().await.good();
         act(&self.ann, &chat.session, "conclude", json!({})).await;
         post(&self.ann, "/v1/agents/me/state", json!({"state": "not_ready"})).await;
 
@@ -122,7 +122,7 @@ impl Day {
 
         let dropped = self.whatsapp(2).await;
         act(&self.ben, &dropped.session, "conclude", json!({})).await;
-        let request = self.ben.ask("POST", &format!("/v1/follow-ups/{}/reply", dropped.session));
+        let request = self.ben.request("POST", &format!("/v1/follow-ups/{}/reply", dropped.session));
         let reply = request.header("Idempotency-Key", "a").json(&json!({"text": ANSWER})).send().await.good();
         let next = reply["session"].as_str().expect("the next conversation");
         let as_follow_up = self.reply_time(&dropped, next).await;
@@ -143,7 +143,7 @@ impl Day {
         act(&self.ann, &self.whatsapp(4).await.session, "messages", json!({"text": "Let me check."})).await;
 
         let (customer, abandoned) = self.chat().await;
-        customer.ask("POST", "/leave").json(&json!({})).send().await.good();
+        customer.request("POST", "/leave").json(&json!({})).send().await.good();
         self.chat().await;
         [canceled.at, snoozed.at, abandoned.at]
     }

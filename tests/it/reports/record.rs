@@ -59,7 +59,7 @@ async fn staff_get_the_figures_of_the_parties_that_they_may_see() {
     {
         assert_eq!(error(&Agent::sign_in(&node, name).await, &path).await, expected, "{name}");
     }
-    assert_eq!(Agent::with_token(&node, &customer.token).ask("GET", &path).send().await.status, 401);
+    assert_eq!(Agent::with_token(&node, &customer.token).request("GET", &path).send().await.status, 401);
     assert_eq!(error(&sue, &format!("{path}?time=lunar")).await, "400 malformed_query time");
     let unknown = "/v1/records/00000000-0000-7000-8000-000000000000/statistics";
     assert_eq!(error(&sue, unknown).await, "404 no_session");

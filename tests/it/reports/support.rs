@@ -9,16 +9,16 @@ use crate::support::Agent;
 use crate::support::wait::until;
 
 pub async fn get(caller: &Agent, path: &str) -> Value {
-    caller.ask("GET", path).send().await.good()
+    caller.request("GET", path).send().await.good()
 }
 
 pub async fn post(caller: &Agent, path: &str, body: Value) -> Value {
-    caller.ask("POST", path).json(&body).send().await.good()
+    caller.request("POST", path).json(&body).send().await.good()
 }
 
 /// The status, code and field of an error, such as `400 malformed_query zone`.
 pub async fn error(caller: &Agent, path: &str) -> String {
-    let answer = caller.ask("GET", path).send().await;
+    let answer = caller.request("GET", path).send().await;
     let field = answer.json()["field"].as_str().unwrap_or_default().to_owned();
     format!("{} {} {field}", answer.status, answer.code()).trim_end().to_owned()
 }

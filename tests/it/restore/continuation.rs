@@ -8,7 +8,7 @@ use serde_json::json;
 use super::removals::{conversation_with, staff, visitor};
 use super::story::{chat, contact_of, get, hold, post, text};
 use super::{LOG, LOG_VARIABLE, back_up, command, restore};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -121,7 +121,7 @@ async fn a_flow_sends_no_timeout_to_a_customer_whose_answer_may_be_lost() {
 /// Returns the guest's token.
 async fn invite(node: &Node, session: &str) -> String {
     let invited = post(node, &format!("sessions/{session}/invitations"), json!({})).await.good();
-    let join = ask("POST", &format!("{}/v1/sessions/{session}/join", node.public()));
+    let join = http_request("POST", &format!("{}/v1/sessions/{session}/join", node.public()));
     text(
         &join.json(&json!({"invitation": invited["invitation"], "nick": "Guest"})).send().await.good()["token"],
     )
@@ -153,8 +153,14 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
     let url = format!("{}/v1/sessions/{}/messages", node.public(), host.session);
     let new = invite(&node, &host.session).await;
     for (token, code) in [(new, ""), (host.token, ""), (kept, ""), (lost, "not_in_session")] {
-        assert_eq!(ask("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.code(), code);
-        assert_eq!(ask("GET", &url.replace("/messages", "/events")).bearer(&token).send().await.code(), code);
+        assert_eq!(
+            http_request("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.code(),
+            code
+        );
+        assert_eq!(
+            http_request("GET", &url.replace("/messages", "/events")).bearer(&token).send().await.code(),
+            code
+        );
     }
 }
 
@@ -163,13 +169,14 @@ async fn holds_on_lost_conversations_and_contacts_still_cover_the_restored_ones(
     let mut node = Plan::new().center(&format!("{}\n{INBOX}", center())).set(LOG_VARIABLE, LOG).start().await;
     let first = Customer::create(&node, "inbox").await;
     first.send("m1", "Evidence").await.good();
-    first.ask("POST", "/close").json(&json!({})).send().await.good();
+    first.request("POST", "/close").json(&json!({})).send().await.good();
     await_event(&node, &first.session, "\"type\":\"stopped\"").await;
     let merged = visitor(&node, "ada").await;
     let moved = visitor(&node, "bob").await;
     let free = visitor(&node, "cyd").await;
     back_up(&mut node, "backup").await;
-    hold(&node, &text(&first.ask("POST", "/reopen").json(&json!({})).send().await.good()["session"])).await;
+    hold(&node, &text(&first.request("POST", "/reopen").json(&json!({})).send().await.good()["session"]))
+        .await;
     let contact = visitor(&node, "dee").await.1;
     post(&node, &format!("contacts/{contact}/merge"), json!({"from": merged.1})).await.good();
     post(&node, &format!("sessions/{}/identify", moved.0), json!({"contact_id": contact})).await.good();

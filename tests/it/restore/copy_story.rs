@@ -11,7 +11,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use super::smtp_server::SmtpServer;
 use super::story::{get, post, text};
 use super::support::customer::texts;
-use super::support::http::ask;
+use super::support::http::http_request;
 use super::support::node::{KEY, Plan, center, holdfast, run};
 use super::support::wait::until;
 use super::support::{Agent, Customer, Node};
@@ -87,8 +87,8 @@ fn attachment() -> String {
 }
 
 async fn download(node: &Node, customer: &Customer, seq: &Value) -> String {
-    let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
-    ask("GET", &format!("{}{}", node.public(), text(&link["url"]))).send().await.text
+    let link = customer.request("GET", &format!("/files/{seq}")).send().await.good();
+    http_request("GET", &format!("{}{}", node.public(), text(&link["url"]))).send().await.text
 }
 
 async fn email(smtp: &SmtpServer, words: &str) -> String {
@@ -101,7 +101,8 @@ async fn email(smtp: &SmtpServer, words: &str) -> String {
 }
 
 async fn wait_until_listed(agent: &Agent, list: &str, session: &str) {
-    until(list, || async { agent.ask("GET", list).send().await.text.contains(session).then_some(()) }).await;
+    until(list, || async { agent.request("GET", list).send().await.text.contains(session).then_some(()) })
+        .await;
 }
 
 /// An open, a snoozed and an unanswered conversation, and what their customers hold.
@@ -134,7 +135,7 @@ impl Work {
         wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
 
         let unanswered = start("support", "unanswered").await;
-        unanswered.ask("POST", "/leave").json(&json!({})).send().await.good();
+        unanswered.request("POST", "/leave").json(&json!({})).send().await.good();
         wait_until_listed(&ann, "/v1/follow-ups", &unanswered.session).await;
 
         fs::write(node.scratch().join("terms.txt"), PHRASE).expect("written");
@@ -146,7 +147,7 @@ impl Work {
         let link = email.lines().find_map(|line| Some(line.split_once("&resume=")?.1)).expect("a link");
         let link = link.split(['"', '>', ' ']).next().unwrap_or_default().to_owned();
         // A request would delay the email, because the customer then counts as present.
-        let upload = open.ask("POST", "/files?name=notes.txt").text(attachment());
+        let upload = open.request("POST", "/files?name=notes.txt").text(attachment());
         let file = upload.send().await.good()["seq"].take();
         Self { round, open, file, link, snoozed, follow_up: unanswered.session, ann: ann.token }
     }
@@ -163,11 +164,11 @@ impl Work {
         assert!(download(node, &open, &self.file).await == attachment());
         let url = format!("{}/v1/sessions/{}/resume", node.public(), open.session);
         assert_eq!(
-            ask("POST", &url).json(&json!({"token": self.link})).send().await.good()["party"],
+            http_request("POST", &url).json(&json!({"token": self.link})).send().await.good()["party"],
             open.party
         );
         let url = format!("{}/v1/sessions/{}/response-files?response=terms&id=t", node.staff(), open.session);
-        let sent = ask("POST", &url).bearer(KEY).send().await.good();
+        let sent = http_request("POST", &url).bearer(KEY).send().await.good();
         assert_eq!(download(node, &open, &sent["seq"]).await, PHRASE);
 
         wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
@@ -180,7 +181,7 @@ impl Work {
 
         wait_until_listed(&ann, "/v1/follow-ups", &self.follow_up).await;
         let late = format!("Late reply {}", self.round);
-        let reply = ann.ask("POST", &format!("/v1/follow-ups/{}/reply", self.follow_up));
+        let reply = ann.request("POST", &format!("/v1/follow-ups/{}/reply", self.follow_up));
         reply.header("Idempotency-Key", self.round).json(&json!({"text": late})).send().await.good();
         email(smtp, &late).await;
 

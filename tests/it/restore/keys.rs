@@ -15,7 +15,10 @@ async fn sign_in(node: &Node) -> (Agent, Customer) {
 }
 
 async fn statuses((agent, customer): &(Agent, Customer)) -> [u16; 2] {
-    [agent.ask("GET", "/v1/records").send().await.status, customer.ask("GET", "/events").send().await.status]
+    [
+        agent.request("GET", "/v1/records").send().await.status,
+        customer.request("GET", "/events").send().await.status,
+    ]
 }
 
 #[tokio::test]

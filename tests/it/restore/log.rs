@@ -109,9 +109,9 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
     back_up(&mut node, "backup").await;
     let log = node.scratch().join(LOG);
     let key = Agent::with_token(&node, KEY);
-    key.ask("DELETE", "/v1/knowledge/articles/deleted").header("if-match", "*").send().await.good();
+    key.request("DELETE", "/v1/knowledge/articles/deleted").header("if-match", "*").send().await.good();
     let long = json!({"title": "Lost", "text": "Long text. ".repeat(300), "units": ["demo"]});
-    key.ask("PUT", "/v1/knowledge/articles/lost").header("if-match", "*").json(&long).send().await.good();
+    key.request("PUT", "/v1/knowledge/articles/lost").header("if-match", "*").json(&long).send().await.good();
     put_article(&node, "kept", false).await;
     all_logged(&node).await;
     let largest = entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len());

@@ -144,7 +144,7 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
     node.start_again().await;
 
     command(&node, "doctor", 0, "ok     decision_log").await;
-    assert_eq!(agent.ask("GET", "/v1/agents/me").send().await.status, 401);
+    assert_eq!(agent.request("GET", "/v1/agents/me").send().await.status, 401);
     customer.send("m2", "my token still works").await.good();
     post(&node, "admin/retention/passes", json!({})).await.good();
     until("the new index", || async {

@@ -9,13 +9,13 @@ use super::story::{chat, closed_chat, contact_of, erase, get, post, text};
 use super::{LOG, LOG_VARIABLE, back_up, restore};
 use crate::admin::accounts::enable_second_factor;
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Ask, ask};
+use crate::support::http::{HttpRequest, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
-pub fn staff(node: &Node, method: &str, path: &str) -> Ask {
-    Agent::with_token(node, KEY).ask(method, &format!("/v1/{path}"))
+pub fn staff(node: &Node, method: &str, path: &str) -> HttpRequest {
+    Agent::with_token(node, KEY).request(method, &format!("/v1/{path}"))
 }
 
 async fn edit(node: &Node, path: &str, body: Value) {
@@ -98,13 +98,13 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
     let message = phone.text("Regrettable").await;
     let session = conversation_with(&node, "Regrettable").await;
     let (customer, _) = chat(&node, "uploads", "ada").await;
-    let uploaded = customer.ask("POST", "/files?name=a.txt").text("passport").send().await.good();
+    let uploaded = customer.request("POST", "/files?name=a.txt").text("passport").send().await.good();
     let file = format!("/files/{}", uploaded["seq"]);
     let erased = closed_chat(&node, "bob").await.0.session;
     back_up(&mut node, "backup").await;
 
     phone.send(Action::Delete { message }).await;
-    customer.ask("DELETE", &file).send().await.good();
+    customer.request("DELETE", &file).send().await.good();
     newcomer.text("Forget me").await;
     let forgotten = conversation_with(&node, "Forget me").await;
     tokio::join!(erase(&node, &erased), erase(&node, &forgotten));
@@ -113,7 +113,7 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
 
     let transcript = get(&node, &format!("sessions/{session}/transcript?format=json")).await.text;
     assert!(transcript.contains("Harmless") && !transcript.contains("Regrettable"), "{transcript}");
-    assert_eq!(customer.ask("GET", &file).send().await.code(), "file_gone");
+    assert_eq!(customer.request("GET", &file).send().await.code(), "file_gone");
     assert_eq!(get(&node, &format!("sessions/{erased}/events")).await.status, 410);
     newcomer.text("I am back").await;
     assert_ne!(conversation_with(&node, "I am back").await, forgotten);
@@ -123,7 +123,7 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
 async fn second_factors_stay_and_used_codes_and_links_do_not_return() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
     let base = format!("{}/v1/sign-in", node.staff());
-    let sign_in = |path: &str, body: &Value| ask("POST", &format!("{base}{path}")).json(body).send();
+    let sign_in = |path: &str, body: &Value| http_request("POST", &format!("{base}{path}")).json(body).send();
     let codes = enable_second_factor(&node, "ann").await["recovery_codes"].take();
     let with_code = |index: usize| json!({"agent": "ann", "password": PASSWORD, "code": codes[index]});
     let link = post(&node, "admin/agents/sue/link", json!({"staff_url": node.staff()})).await.good();

@@ -7,7 +7,7 @@ use holdfast_simulator::{Kind, Phone, Push, Simulator};
 use serde_json::{Value, json};
 
 use super::support::agent::PASSWORD;
-use super::support::http::{Answer, ask};
+use super::support::http::{Answer, http_request};
 use super::support::node::{KEY, Plan, center};
 use super::support::wait::until;
 use super::support::{Agent, Customer, Node};
@@ -42,11 +42,11 @@ pub fn plan(simulator: &Simulator, log: &Path) -> Plan {
 }
 
 pub async fn get(node: &Node, path: &str) -> Answer {
-    Agent::with_token(node, KEY).ask("GET", &format!("/v1/{path}")).send().await
+    Agent::with_token(node, KEY).request("GET", &format!("/v1/{path}")).send().await
 }
 
 pub async fn post(node: &Node, path: &str, body: Value) -> Answer {
-    Agent::with_token(node, KEY).ask("POST", &format!("/v1/{path}")).json(&body).send().await
+    Agent::with_token(node, KEY).request("POST", &format!("/v1/{path}")).json(&body).send().await
 }
 
 pub fn text(value: &Value) -> String {
@@ -69,7 +69,7 @@ pub async fn chat(node: &Node, service: &str, name: &str) -> (Customer, u64) {
 pub async fn closed_chat(node: &Node, name: &str) -> (Customer, u64) {
     let (customer, seq) = chat(node, "support", name).await;
     contact_of(node, &customer.session).await;
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     let path = format!("sessions/{}", customer.session);
     until("the stop", || async { (get(node, &path).await.json()["state"] == "stopped").then_some(()) }).await;
     (customer, seq)
@@ -104,18 +104,18 @@ pub async fn hold(node: &Node, session: &str) -> String {
 
 pub async fn put_article(node: &Node, id: &str, internal: bool) {
     let body = json!({"title": id, "text": "Text", "units": ["demo"], "internal": internal});
-    let put = Agent::with_token(node, KEY).ask("PUT", &format!("/v1/knowledge/articles/{id}"));
+    let put = Agent::with_token(node, KEY).request("PUT", &format!("/v1/knowledge/articles/{id}"));
     put.header("if-match", "*").json(&body).send().await.good();
 }
 
 /// Returns whether the device was registered. Its removal is a hidden event, which leaves a gap between seqs.
 async fn remove_device(node: &Node, customer: &Customer) -> bool {
     let mark = || async {
-        let sent = customer.ask("POST", "/messages").json(&json!({"text": "mark"})).send().await;
+        let sent = customer.request("POST", "/messages").json(&json!({"text": "mark"})).send().await;
         sent.good()["seq"].as_u64().expect("a seq")
     };
     let first = mark().await;
-    customer.ask("DELETE", "/push/phone").send().await.good();
+    customer.request("DELETE", "/push/phone").send().await.good();
     let last = mark().await;
     let page = get(node, &format!("sessions/{}/events", customer.session)).await.good();
     let visible = page["events"].as_array().expect("events");
@@ -155,7 +155,12 @@ impl Round {
     /// Before the backup. `number` is 0 or 1.
     pub async fn begin(node: &Node, simulator: &Simulator, number: usize) -> Self {
         let open = chat(node, "inbox", &format!("open{number}")).await;
-        open.0.ask("PUT", "/push/phone").json(&json!({"kind": "fcm", "token": "device"})).send().await.good();
+        open.0
+            .request("PUT", "/push/phone")
+            .json(&json!({"kind": "fcm", "token": "device"}))
+            .send()
+            .await
+            .good();
         put_article(node, &format!("article{number}"), false).await;
         let kept = closed_chat(node, &format!("kept{number}")).await.0.session;
         Self {
@@ -179,7 +184,7 @@ impl Round {
         post(node, "admin/agents/sue/sign-out", json!({})).await.good();
         let change = json!({"current": PASSWORD, "new": NEW_PASSWORD});
         let agent = Agent::sign_in(node, AGENTS[self.number]).await;
-        agent.ask("POST", "/v1/agents/me/password").json(&change).send().await.good();
+        agent.request("POST", "/v1/agents/me/password").json(&change).send().await.good();
         let config = node.admin("GET", "/v1/config").send().await;
         let without_key = config.text.replace(&key_table(self.number), "");
         node.admin("PUT", "/v1/config").header("if-match", &config.tag).text(without_key).send().await.good();
@@ -209,11 +214,15 @@ impl Round {
             self.transcript
         );
         for token in [self.revoked.token.clone(), api_key(self.number)] {
-            assert_eq!(Agent::with_token(node, &token).ask("GET", "/v1/records").send().await.status, 401);
+            assert_eq!(
+                Agent::with_token(node, &token).request("GET", "/v1/records").send().await.status,
+                401
+            );
         }
         for (password, is_valid) in [(PASSWORD, false), (NEW_PASSWORD, true)] {
             let body = json!({"agent": AGENTS[self.number], "password": password, "device": "test"});
-            let response = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
+            let response =
+                http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
             assert_eq!(response.status < 300, is_valid, "{}", response.text);
         }
         let article = get(node, &format!("knowledge/articles/article{}", self.number)).await.text;

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::http::{Ask, ask};
+use super::http::{HttpRequest, http_request};
 use super::{Node, Socket};
 
 /// The password of every test agent.
@@ -21,7 +21,8 @@ impl Agent {
     /// Signs in with [`PASSWORD`].
     pub async fn sign_in(node: &Node, name: &str) -> Self {
         let body = json!({"agent": name, "password": PASSWORD, "device": "test"});
-        let answer = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+        let answer =
+            http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
         Self { base: node.staff(), token: answer["token"].as_str().expect("a token").to_owned() }
     }
 
@@ -31,8 +32,8 @@ impl Agent {
     }
 
     /// Starts an authenticated request to a path of the staff listener.
-    pub fn ask(&self, method: &str, path: &str) -> Ask {
-        ask(method, &format!("{}{path}", self.base)).bearer(&self.token)
+    pub fn request(&self, method: &str, path: &str) -> HttpRequest {
+        http_request(method, &format!("{}{path}", self.base)).bearer(&self.token)
     }
 
     /// Opens the agent's socket.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::http::{Answer, Ask, ask};
+use super::http::{Answer, HttpRequest, http_request};
 use super::{Node, Socket};
 
 /// A customer in a session.
@@ -22,7 +22,8 @@ impl Customer {
 
     /// Creates a session with this request body.
     pub async fn create_with(node: &Node, body: &Value) -> Self {
-        let made = ask("POST", &format!("{}/v1/sessions", node.public())).json(body).send().await.good();
+        let made =
+            http_request("POST", &format!("{}/v1/sessions", node.public())).json(body).send().await.good();
         let session = made["session"].as_str().expect("a session").to_owned();
         Self {
             base: format!("{}/v1/sessions/{session}", node.public()),
@@ -39,18 +40,18 @@ impl Customer {
     }
 
     /// Starts an authenticated request to a path below the session's URL.
-    pub fn ask(&self, method: &str, below: &str) -> Ask {
-        ask(method, &format!("{}{below}", self.base)).bearer(&self.token)
+    pub fn request(&self, method: &str, below: &str) -> HttpRequest {
+        http_request(method, &format!("{}{below}", self.base)).bearer(&self.token)
     }
 
     /// Sends a message over REST.
     pub async fn send(&self, id: &str, text: &str) -> Answer {
-        self.ask("POST", "/messages").json(&json!({"id": id, "text": text})).send().await
+        self.request("POST", "/messages").json(&json!({"id": id, "text": text})).send().await
     }
 
     /// Every event that the customer may see.
     pub async fn events(&self) -> Vec<Value> {
-        let answer = self.ask("GET", "/transcript").send().await.good();
+        let answer = self.request("GET", "/transcript").send().await.good();
         answer["events"].as_array().cloned().unwrap_or_default()
     }
 

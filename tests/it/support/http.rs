@@ -49,15 +49,15 @@ impl Answer {
 }
 
 /// A request builder.
-pub struct Ask(reqwest::RequestBuilder);
+pub struct HttpRequest(reqwest::RequestBuilder);
 
 /// Starts a request to a URL.
-pub fn ask(method: &str, url: &str) -> Ask {
+pub fn http_request(method: &str, url: &str) -> HttpRequest {
     let method = method.parse().expect("a method");
-    Ask(CLIENT.request(method, url))
+    HttpRequest(CLIENT.request(method, url))
 }
 
-impl Ask {
+impl HttpRequest {
     /// Adds a bearer token or API key.
     pub fn bearer(self, token: &str) -> Self {
         Self(self.0.bearer_auth(token))

@@ -3,7 +3,7 @@
 use futures_util::{StreamExt as _, stream};
 use serde_json::json;
 
-use super::http::Ask;
+use super::http::HttpRequest;
 use super::node::{KEY, Plan, center};
 use super::{Agent, Customer, Node};
 
@@ -21,18 +21,18 @@ pub async fn start() -> Node {
 pub async fn fill(customer: &Customer, messages: usize) {
     let body = format!(r#"{{"text":"{}"}}"#, "€".repeat(TEXT_BYTES / 3));
     let send = |_| async {
-        let request = customer.ask("POST", "/messages").header("content-type", "application/json");
+        let request = customer.request("POST", "/messages").header("content-type", "application/json");
         request.text(body.clone()).send().await.good();
     };
     stream::iter(0..messages).for_each_concurrent(4, send).await;
 }
 
 /// A supervisor's request about the customer's session.
-pub fn as_staff(node: &Node, customer: &Customer, method: &str, below: &str) -> Ask {
-    Agent::with_token(node, KEY).ask(method, &format!("/v1/sessions/{}{below}", customer.session))
+pub fn as_staff(node: &Node, customer: &Customer, method: &str, below: &str) -> HttpRequest {
+    Agent::with_token(node, KEY).request(method, &format!("/v1/sessions/{}{below}", customer.session))
 }
 
 /// Ends the conversation.
 pub async fn close(customer: &Customer) {
-    customer.ask("POST", "/leave").json(&json!({})).send().await.good();
+    customer.request("POST", "/leave").json(&json!({})).send().await.good();
 }

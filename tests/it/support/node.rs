@@ -8,7 +8,7 @@ use holdfast::node::addresses::{self, Addresses};
 use holdfast_testkit::cluster::key::LIVE_ONLY;
 use holdfast_testkit::node::{self, Signal};
 
-use super::http::{Ask, ask};
+use super::http::{HttpRequest, http_request};
 use super::wait::until;
 
 /// The tests' API key, with the roles supervisor and admin.
@@ -200,8 +200,8 @@ impl Node {
     }
 
     /// Starts a request to the ops listener with [`KEY`].
-    pub fn admin(&self, method: &str, path: &str) -> Ask {
-        ask(method, &format!("{}{path}", self.ops())).bearer(KEY)
+    pub fn admin(&self, method: &str, path: &str) -> HttpRequest {
+        http_request(method, &format!("{}{path}", self.ops())).bearer(KEY)
     }
 
     /// Starts the process and waits until it is ready. A restart uses the same ports.

@@ -25,7 +25,7 @@ pub enum Next {
 }
 
 /// Builds the handshake request of a WebSocket.
-pub fn request(url: &str, token: &str) -> Request<()> {
+pub fn upgrade_request(url: &str, token: &str) -> Request<()> {
     let mut request = url.replacen("http", "ws", 1).into_client_request().expect("a URL");
     let protocols = format!("holdfast.v1, bearer.{token}");
     request.headers_mut().insert("sec-websocket-protocol", protocols.parse().expect("a header"));
@@ -35,7 +35,7 @@ pub fn request(url: &str, token: &str) -> Request<()> {
 impl Socket {
     /// Connects. Returns `None` if the server is unreachable or rejects the token.
     pub async fn open(url: &str, token: &str) -> Option<Self> {
-        let (stream, _) = tokio_tungstenite::connect_async(request(url, token)).await.ok()?;
+        let (stream, _) = tokio_tungstenite::connect_async(upgrade_request(url, token)).await.ok()?;
         Some(Self { stream })
     }
 
@@ -48,7 +48,7 @@ impl Socket {
         let stream = narrow.connect(address.parse().expect("an address")).await.expect("a connection");
         let stream = MaybeTlsStream::Plain(stream);
         let (stream, _) =
-            tokio_tungstenite::client_async(request(url, token), stream).await.expect("a WebSocket");
+            tokio_tungstenite::client_async(upgrade_request(url, token), stream).await.expect("a WebSocket");
         Self { stream }
     }
 

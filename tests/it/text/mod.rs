@@ -53,7 +53,7 @@ async fn talk(customer: &Customer, page: &mut Socket, ann: &Agent, desk: &mut So
         if number % 2 == 0 {
             ann.say(desk, &customer.session, (&format!("a{number}"), text)).await;
         } else {
-            ann.ask("POST", &path).json(&body).send().await.good();
+            ann.request("POST", &path).json(&body).send().await.good();
         }
         assert!(next_of(page, &agent).await == table::normalized(text), "agent to customer: {name}");
     }
@@ -63,25 +63,29 @@ async fn talk(customer: &Customer, page: &mut Socket, ann: &Agent, desk: &mut So
 
 /// Checks every way in which a customer can read the conversation.
 async fn customer_reads(customer: &Customer, expected: &NamedTexts) {
-    let json = customer.ask("GET", "/transcript").send().await;
+    let json = customer.request("GET", "/transcript").send().await;
     same("customer's transcript", expected, &of_page(&json.good()));
-    let xml = customer.ask("GET", "/transcript?format=xml").send().await;
+    let xml = customer.request("GET", "/transcript?format=xml").send().await;
     same("customer's XML", expected, &of_xml(&xml.text));
-    same("customer's pages", expected, &of_poll(&|below| customer.ask("GET", &below)).await);
-    same("customer's SSE", expected, &of_sse(customer.ask("GET", "/events"), expected.len()).await);
+    same("customer's pages", expected, &of_poll(&|below| customer.request("GET", &below)).await);
+    same("customer's SSE", expected, &of_sse(customer.request("GET", "/events"), expected.len()).await);
 }
 
 /// Checks every way in which staff can read the conversation.
 async fn staff_read(ann: &Agent, session: &str, expected: &NamedTexts) {
     for part in ["sessions", "records"] {
         let path = format!("/v1/{part}/{session}/transcript");
-        same(&format!("{part} JSON"), expected, &of_page(&ann.ask("GET", &path).send().await.good()));
-        let xml = ann.ask("GET", &path).header("accept", "application/xml").send().await;
+        same(&format!("{part} JSON"), expected, &of_page(&ann.request("GET", &path).send().await.good()));
+        let xml = ann.request("GET", &path).header("accept", "application/xml").send().await;
         same(&format!("{part} XML"), expected, &of_xml(&xml.text));
     }
     let path = format!("/v1/sessions/{session}");
-    same("staff's pages", expected, &of_poll(&|below| ann.ask("GET", &format!("{path}{below}"))).await);
-    same("staff's SSE", expected, &of_sse(ann.ask("GET", &format!("{path}/events")), expected.len()).await);
+    same("staff's pages", expected, &of_poll(&|below| ann.request("GET", &format!("{path}{below}"))).await);
+    same(
+        "staff's SSE",
+        expected,
+        &of_sse(ann.request("GET", &format!("{path}/events")), expected.len()).await,
+    );
 }
 
 #[tokio::test]
@@ -103,11 +107,11 @@ async fn every_text_is_returned_unchanged_on_every_surface() {
         assert!(got == *text, "a resumed socket: {name}");
     }
 
-    customer.ask("POST", "/leave").json(&json!({"id": "l", "then": "close"})).send().await.good();
+    customer.request("POST", "/leave").json(&json!({"id": "l", "then": "close"})).send().await.good();
     let conclude = json!({"id": "d", "disposition": "solved"});
-    ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&conclude).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&conclude).send().await.good();
     until("the record to be closed", || async {
-        let head = ann.ask("GET", &format!("/v1/records/{session}")).send().await.good();
+        let head = ann.request("GET", &format!("/v1/records/{session}")).send().await.good();
         (head["state"] == "closed").then_some(())
     })
     .await;
@@ -139,12 +143,12 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
     ann.accept(&mut desk, &session).await;
     for (key, text) in &small {
         let notice = json!({"id": format!("n{key}"), "kind": "custom", "name": "traps", "data": text});
-        customer.ask("POST", "/notices").json(&notice).send().await.good();
+        customer.request("POST", "/notices").json(&notice).send().await.good();
         let note = json!({"id": format!("o{key}"), "text": text});
-        ann.ask("POST", &format!("/v1/sessions/{session}/notes")).json(&note).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{session}/notes")).json(&note).send().await.good();
     }
 
-    let transcript = ann.ask("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
+    let transcript = ann.request("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
     let events = transcript["events"].as_array().expect("events");
     let created = events.iter().find(|event| event["type"] == "created").expect("a `created` event");
     assert_eq!((&created["contact"], &created["data"]), (&contact, &data));
@@ -157,13 +161,13 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
     assert_eq!(of("notice", "data"), unchanged);
     assert_eq!(of("note", "text"), texts);
 
-    let xml = ann.ask("GET", &format!("/v1/sessions/{session}/transcript?format=xml")).send().await;
+    let xml = ann.request("GET", &format!("/v1/sessions/{session}/transcript?format=xml")).send().await;
     assert_eq!(surfaces::notices_of_xml(&xml.text), unchanged);
     let (found, items) = surfaces::party_of_xml(&xml.text, "CLIENT");
     assert_eq!(found, nick);
     assert_eq!(items.into_iter().collect::<serde_json::Map<_, _>>(), *data.as_object().expect("data"));
 
-    let csv = crate::support::http::ask("GET", &format!("{}/v1/records?format=csv", node.staff()));
+    let csv = crate::support::http::http_request("GET", &format!("{}/v1/records?format=csv", node.staff()));
     let csv = csv.bearer(KEY).send().await;
     assert_eq!(
         serde_json::from_str::<Value>(&of_csv(&csv.text, &session, "contact")).expect("JSON"),

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::NamedTexts;
-use crate::support::http::{Ask, sse_events};
+use crate::support::http::{HttpRequest, sse_events};
 
 /// The text of a message event. Returns `None` for the flow's greeting.
 pub fn spoken(event: &Value) -> Option<String> {
@@ -32,7 +32,7 @@ pub fn of_page(page: &Value) -> Vec<String> {
 }
 
 /// The texts from long polls, in pages of seven events.
-pub async fn of_poll(ask: &impl Fn(String) -> Ask) -> Vec<String> {
+pub async fn of_poll(ask: &impl Fn(String) -> HttpRequest) -> Vec<String> {
     let mut from = json!(0);
     let mut texts = Vec::new();
     loop {
@@ -46,7 +46,7 @@ pub async fn of_poll(ask: &impl Fn(String) -> Ask) -> Vec<String> {
 }
 
 /// Reads an SSE stream until `count` message texts have arrived, and returns the texts.
-pub async fn of_sse(ask: Ask, count: usize) -> Vec<String> {
+pub async fn of_sse(ask: HttpRequest, count: usize) -> Vec<String> {
     let mut stream = ask.header("accept", "text/event-stream").open().await;
     let mut body = Vec::new();
     loop {

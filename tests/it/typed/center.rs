@@ -2,7 +2,7 @@
 
 use std::process::Output;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::center;
 use crate::support::{Customer, Node};
 
@@ -17,7 +17,7 @@ fn write(node: &Node, name: &str, text: &str) {
 /// Whether a customer can create a session for the service.
 async fn reachable(node: &Node, service: &str) -> bool {
     let body = serde_json::json!({"service": service});
-    let response = ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
+    let response = http_request("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
     response.status == 201
 }
 
@@ -95,14 +95,14 @@ async fn concurrent_changes_do_not_overwrite_each_other() {
 async fn the_configuration_routes_require_an_admin() {
     let node = Node::start().await;
     let url = format!("{}/v1/config", node.ops());
-    assert_eq!(ask("GET", &url).send().await.status, 401);
-    assert_eq!(ask("GET", &url).bearer("hk_wrong").send().await.status, 401);
+    assert_eq!(http_request("GET", &url).send().await.status, 401);
+    assert_eq!(http_request("GET", &url).bearer("hk_wrong").send().await.status, 401);
     let ann = crate::support::Agent::sign_in(&node, "ann").await;
-    assert_eq!(ask("GET", &url).bearer(&ann.token).send().await.status, 403);
+    assert_eq!(http_request("GET", &url).bearer(&ann.token).send().await.status, 403);
     let sue = crate::support::Agent::sign_in(&node, "sue").await;
-    assert_eq!(ask("GET", &url).bearer(&sue.token).send().await.status, 200);
+    assert_eq!(http_request("GET", &url).bearer(&sue.token).send().await.status, 200);
     let customer = Customer::create(&node, "support").await;
-    assert_eq!(ask("GET", &url).bearer(&customer.token).send().await.status, 401);
+    assert_eq!(http_request("GET", &url).bearer(&customer.token).send().await.status, 401);
 }
 
 #[tokio::test]

@@ -26,7 +26,7 @@ fn writes() -> [(&'static str, Value, Value); 6] {
 async fn expect_results(customer: &Customer, repeated: bool) {
     for (number, (path, first, other)) in writes().into_iter().enumerate() {
         let id = format!("write-{number}");
-        let send = |body: &Value| customer.ask("POST", path).header("idempotency-key", &id).json(body);
+        let send = |body: &Value| customer.request("POST", path).header("idempotency-key", &id).json(body);
         let written = send(&first).send().await.good();
         assert_eq!((&written["masked"], &written["repeated"]), (&json!(1), &json!(repeated)), "{first}");
         assert_eq!(send(&other).send().await.code(), "message_id_reused", "{other}");
@@ -36,7 +36,7 @@ async fn expect_results(customer: &Customer, repeated: bool) {
 async fn wait_for_stop(agent: &Agent, session: &str) {
     let path = format!("/v1/sessions/{session}");
     until("the stop", || async {
-        (agent.ask("GET", &path).send().await.good()["state"] == "stopped").then_some(())
+        (agent.request("GET", &path).send().await.good()["state"] == "stopped").then_some(())
     })
     .await;
 }
@@ -59,7 +59,7 @@ async fn other_text_is_rejected_and_a_retry_succeeds_after_the_masks_change() {
     node.kill();
     node.start_again().await;
     expect_results(&customer, true).await;
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     wait_for_stop(&Agent::sign_in(&node, "sue").await, &customer.session).await;
     expect_results(&customer, true).await;
     node.kill();
@@ -72,7 +72,7 @@ async fn a_repeated_conclusion_reports_what_was_masked_in_its_note() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let sue = Agent::sign_in(&node, "sue").await;
-    let act = |name: &str| sue.ask("POST", &format!("/v1/sessions/{}/{name}", customer.session));
+    let act = |name: &str| sue.request("POST", &format!("/v1/sessions/{}/{name}", customer.session));
     act("pull").json(&json!({})).send().await.good();
     let body = json!({"id": "end", "disposition": "solved", "note": CARD});
     let mut first = act("conclude").json(&body).send().await.good();

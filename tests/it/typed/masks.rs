@@ -6,7 +6,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{center, holdfast, run};
 use crate::support::{Agent, Customer, Node};
 
@@ -56,18 +56,21 @@ async fn a_text_file_is_masked_before_it_is_stored() {
     let customer = Customer::create(&node, "support").await;
     ann.accept(&mut desk, &customer.session).await;
     let download = async |seq: &Value| {
-        let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
-        ask("GET", &format!("{}{}", node.public(), link["url"].as_str().expect("a path"))).raw().await.2
+        let link = customer.request("GET", &format!("/files/{seq}")).send().await.good();
+        http_request("GET", &format!("{}{}", node.public(), link["url"].as_str().expect("a path")))
+            .raw()
+            .await
+            .2
     };
     // The card number crosses the edge of the first block.
     let filler = format!("{PLAIN}{}\n", " ".repeat(65_520));
     let file = |card: &str, iban: &str| format!("{filler}{card}\n{iban}\n{filler}").into_bytes();
-    let sent = customer.ask("POST", "/files?name=a.txt").text_body(file(CARD, IBAN)).send().await.good();
+    let sent = customer.request("POST", "/files?name=a.txt").text_body(file(CARD, IBAN)).send().await.good();
     assert!(download(&sent["seq"]).await == file("************1111", &"*".repeat(IBAN.len())));
 
     let own = "DE02120300000000202051";
     let path = format!("/v1/sessions/{}/files?name=invoice.csv", customer.session);
-    let sent = ann.ask("POST", &path).text_body(file(CARD, own)).send().await.good();
+    let sent = ann.request("POST", &path).text_body(file(CARD, own)).send().await.good();
     assert!(download(&sent["seq"]).await == file("************1111", own));
     assert!(node.stop().await.success());
     assert!(is_in(&node.data(), PLAIN) && !is_in(&node.data(), CARD) && !is_in(&node.data(), IBAN));
@@ -85,11 +88,11 @@ async fn card_and_account_numbers_are_never_stored() {
     let customer = Customer::create_with(&node, &creation).await;
     ann.accept(&mut desk, &customer.session).await;
     let first = customer.send("m1", &format!("my card: {CARD}, thanks")).await.good();
-    let post = |below: &str, body: Value| customer.ask("POST", below).json(&body).send();
+    let post = |below: &str, body: Value| customer.request("POST", below).json(&body).send();
     post("/notices", json!({"kind": "url", "url": format!("https://example.com/?c={CARD}")})).await.good();
     post("/data", json!({"set": {"customer.iban": IBAN}})).await.good();
     let note = json!({"id": "n1", "text": format!("said {IBAN}")});
-    ann.ask("POST", &format!("/v1/sessions/{}/notes", customer.session)).json(&note).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{}/notes", customer.session)).json(&note).send().await.good();
 
     let again = customer.send("m1", &format!("my card: {CARD}, thanks")).await.good();
     assert_eq!((&again["seq"], &again["repeated"]), (&first["seq"], &json!(true)), "{again}");
@@ -142,7 +145,7 @@ async fn keys_and_urls_are_masked_and_every_write_reports_it() {
     let mut node = Node::start().await;
     let creation = json!({"service": "support", "text": CARD, "contact": {CARD: "a"}});
     for repeated in [false, true] {
-        let create = ask("POST", &format!("{}/v1/sessions", node.public()));
+        let create = http_request("POST", &format!("{}/v1/sessions", node.public()));
         let created = create
             .header("idempotency-key", "0123456789abcdef0123456789")
             .json(&creation)
@@ -160,7 +163,7 @@ async fn keys_and_urls_are_masked_and_every_write_reports_it() {
         ("/notices", url("+")),
     ] {
         for repeated in [false, true] {
-            let written = customer.ask("POST", path).json(&body).send().await.good();
+            let written = customer.request("POST", path).json(&body).send().await.good();
             assert_eq!((&written["masked"], &written["repeated"]), (&json!(1), &json!(repeated)), "{body}");
         }
     }

@@ -12,7 +12,7 @@ use jsonwebtoken::get_current_timestamp;
 use serde_json::json;
 
 use crate::support::Node;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center, holdfast, run};
 use crate::support::wait::until;
 
@@ -34,7 +34,7 @@ async fn accepts(node: &Node, key: &str) -> bool {
     let signature = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), signed.as_bytes());
     let identity = format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature));
     let body = json!({"service": "vip", "identity": identity});
-    ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await.status == 201
+    http_request("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await.status == 201
 }
 
 /// Updates a volume as the kubelet does: a new hidden directory, then an atomic swap of the `..data` link.

@@ -4,7 +4,7 @@ use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows as _, Table};
 
 use crate::support::Node;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, center};
 
 fn agent(name: &str) -> String {
@@ -30,7 +30,8 @@ async fn records_can_be_filtered_by_names_of_an_earlier_version_with_5000_agents
     node.stop().await;
     node.start_again().await;
     for filter in ["agent=first.last-4999@example.com", "service=old", "queue=old", "disposition=gone"] {
-        let answer = ask("GET", &format!("{}/v1/records?{filter}", node.staff())).bearer(KEY).send().await;
+        let answer =
+            http_request("GET", &format!("{}/v1/records?{filter}", node.staff())).bearer(KEY).send().await;
         assert_eq!(answer.status, 200, "{filter}: {}", answer.text);
     }
 }

@@ -59,7 +59,7 @@ struct Simulation {
     world: World,
     oracle: Oracle,
     cluster: Cluster,
-    ground: ClientEnv,
+    env: ClientEnv,
     consumer: Consumer,
     /// Customers who still have messages to send.
     talking: Arc<AtomicU64>,
@@ -107,7 +107,7 @@ fn prepare(seed: u64, world: World, rng: &Rng, breaks: Breaks, names: &[String])
     let coverage = Coverage::default();
     let begun = begin(&world, rng, breaks, names, &coverage);
     let cluster = begun.expect("the cluster should start on a store without faults");
-    let ground = ClientEnv {
+    let env = ClientEnv {
         world: world.clone(),
         rng: rng.fork(),
         nodes: cluster.nodes().clone(),
@@ -122,7 +122,7 @@ fn prepare(seed: u64, world: World, rng: &Rng, breaks: Breaks, names: &[String])
     let talking = Arc::default();
     let broken = Arc::default();
     let consumer = Consumer::start(&cluster, &oracle);
-    Simulation { world, oracle, cluster, ground, consumer, talking, broken }
+    Simulation { world, oracle, cluster, env, consumer, talking, broken }
 }
 
 /// Bootstraps the cluster, starts its nodes and applies the configuration.
@@ -153,7 +153,7 @@ fn begin(world: &World, rng: &Rng, breaks: Breaks, names: &[String], coverage: &
 impl Simulation {
     fn finish(self, seed: u64) -> Outcome {
         self.heal();
-        let outcome = self.outcome(seed, &self.ground.coverage);
+        let outcome = self.outcome(seed, &self.env.coverage);
         self.cluster.end();
         outcome
     }
@@ -164,22 +164,22 @@ impl Simulation {
         for number in 0..sessions {
             let slow = number >= SESSIONS.0;
             let manner = Behavior { number, message_count: if slow { MESSAGES.1 } else { MESSAGES.0 }, slow };
-            let person = self.ground.person();
+            let person = self.env.person();
             let talking = self.talking.clone();
-            self.ground.spawn(async move {
+            self.env.spawn(async move {
                 customer::live(person, manner).await;
                 talking.fetch_sub(1, Ordering::Relaxed);
             });
         }
         for principal in AGENTS {
-            self.ground.spawn(agent::live(self.ground.person(), principal));
+            self.env.spawn(agent::live(self.env.person(), principal));
         }
     }
 
     fn shop(&self, number: u64) {
-        let (person, talking) = (self.ground.person(), self.talking.clone());
+        let (person, talking) = (self.env.person(), self.talking.clone());
         talking.fetch_add(1, Ordering::Relaxed);
-        self.ground.spawn(async move {
+        self.env.spawn(async move {
             shopper::live(person, number).await;
             talking.fetch_sub(1, Ordering::Relaxed);
         });
@@ -216,7 +216,7 @@ impl Simulation {
             self.oracle
                 .hangs(vec![format!("P6: {waiting} customers still have no response after the faults")]);
         }
-        self.ground.over.store(true, Ordering::Relaxed);
+        self.env.over.store(true, Ordering::Relaxed);
         self.world.note(&format!("all clients stop after {} polls", self.world.hash().1));
         let mut open = Vec::new();
         for _ in 0..ENDS {
@@ -228,11 +228,7 @@ impl Simulation {
             if open.is_empty() {
                 self.forget();
                 self.await_consumer();
-                self.oracle.audit_actions(
-                    self.cluster.store(),
-                    &self.cluster.arrivals(),
-                    &self.ground.coverage,
-                );
+                self.oracle.audit_actions(self.cluster.store(), &self.cluster.arrivals(), &self.env.coverage);
                 return self.oracle.audit(self.cluster.store());
             }
         }
@@ -251,7 +247,7 @@ impl Simulation {
             if self.oracle.stale_rows(store).is_empty() {
                 return;
             }
-            self.ground.coverage.see("an archived journal was still on the active list");
+            self.env.coverage.see("an archived journal was still on the active list");
             for node in self.cluster.nodes().living() {
                 self.cluster.depose(&node.name, Reason::Silent);
             }
@@ -288,7 +284,7 @@ impl Simulation {
             hash: self.world.hash(),
             failures: self.oracle.failures(),
             coverage: coverage.counts(),
-            inputs: self.ground.inputs.load(Ordering::Relaxed),
+            inputs: self.env.inputs.load(Ordering::Relaxed),
             changes: self.cluster.log().changes(),
             notes: self.world.notes(),
             seconds: self.world.now() / 1_000_000_000,

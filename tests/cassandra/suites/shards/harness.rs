@@ -23,8 +23,8 @@ use holdfast::store::codec::cluster::{Cluster, KEY};
 use holdfast::store::rows::{Rows, Table};
 use holdfast::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
 
-use crate::corner::Corner;
 use crate::keyspace;
+use crate::salted_rows::SaltedRows;
 
 /// The result of a command.
 pub type Answer = Result<Receipt, RequestError>;
@@ -101,7 +101,7 @@ impl Run {
     ) -> Node {
         let store = Cassandra::open(SystemRuntime::start(), self.options.clone(), unchecked());
         store.reachable().await;
-        let rows = Arc::new(Corner { store, salt: self.salt });
+        let rows = Arc::new(SaltedRows { store, salt: self.salt });
         self.found(&*rows).await;
         let how = holdfast::shard::Options { shards: Harness::SHARDS, fence_checks };
         let test_runtime =
@@ -156,7 +156,7 @@ pub struct Node {
     /// The generation that it claimed.
     pub generation: u32,
     /// Its store.
-    pub rows: Arc<Corner>,
+    pub rows: Arc<SaltedRows>,
     test_runtime: Arc<TestRuntime>,
 }
 

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{apply, assert_warns, audit_entries, preview, start, statuses, upload, valid_rows};
 use crate::support::Node;
 use crate::support::agent::PASSWORD;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 
 /// As German Excel saves it: Windows-1252, semicolons, a title and an empty row.
 const FILE: &[u8] =
@@ -15,7 +15,7 @@ const FILE: &[u8] =
 
 async fn signs_in(node: &Node, agent: &str, password: &Value) -> bool {
     let body = json!({ "agent": agent, "password": password, "device": "test" });
-    ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.status == 200
+    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.status == 200
 }
 
 async fn configuration(node: &Node) -> String {

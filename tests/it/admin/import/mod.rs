@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 
 use super::support::{admin, audit_entries, start};
 use crate::support::Node;
-use crate::support::http::{Answer, Ask};
+use crate::support::http::{Answer, HttpRequest};
 
-fn upload(node: &Node, path: &str, file: impl Into<Vec<u8>>) -> Ask {
+fn upload(node: &Node, path: &str, file: impl Into<Vec<u8>>) -> HttpRequest {
     admin(node, "POST", &format!("/v1/admin/import/{path}")).text_body(file.into())
 }
 

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{Chat, chat, find, get, identified, import, plan, post, released_plan, string, tag, token};
 use crate::messaging::support::Harness;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
@@ -27,7 +27,11 @@ async fn a_signed_subject_is_verified_for_its_own_conversations_only() {
     assert_eq!((&first.contact, &*first.greeting), (&contact, NOTHING));
     let ann = Agent::sign_in(&node, "ann").await;
     ann.accept(&mut ann.ready().await, &first.session).await;
-    ann.ask("POST", &format!("/v1/sessions/{}/conclude", first.session)).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{}/conclude", first.session))
+        .json(&json!({}))
+        .send()
+        .await
+        .good();
     until("the stored record", || async {
         (get(&node, "/v1/records?state=closed").await["records"][0]["last_agent"] == "ann").then_some(())
     })
@@ -56,7 +60,8 @@ async fn only_a_verified_claim_opens_an_imported_profile() {
     for claims in [json!({"sub": "eve"}), json!({"sub": "eve", "email": "eve@example.com"})] {
         let body =
             json!({"service": "portal", "identity": token(claims), "data": {"signed.customer": "4711"}});
-        let response = ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
+        let response =
+            http_request("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
         assert_eq!(response.code(), "wrong_namespace");
     }
     assert_eq!(as_vera(&node, json!({"sub": "vera", "customer": 4711})).await.greeting, "agent= tags=vip");

@@ -13,7 +13,7 @@ use super::{admin, expect, expect_hits, expect_totals, get, post};
 use crate::admin::support::start;
 use crate::api::outbound::{Mock, SECRET, reply};
 use crate::bad::expiry::signer;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan, center, holdfast};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node};
@@ -87,10 +87,10 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     let through = format!("?through={}", returning.session);
     let history = format!("/v1/contacts/{}/history{through}", contact.as_str().unwrap());
     until("the history", || async {
-        ann.ask("GET", &history).send().await.text.contains(&old).then_some(())
+        ann.request("GET", &history).send().await.text.contains(&old).then_some(())
     })
     .await;
-    let transcript = ann.ask("GET", &format!("/v1/records/{old}/transcript{through}")).send().await.text;
+    let transcript = ann.request("GET", &format!("/v1/records/{old}/transcript{through}")).send().await.text;
     assert!(transcript.contains("My kettle leaks") && transcript.contains(r#""note""#), "{transcript}");
     assert!(transcript.contains("****") && !transcript.contains("1111 1111 1111"), "{transcript}");
 
@@ -111,7 +111,7 @@ async fn no_customer_route_returns_an_imported_note() {
     node.start_again().await;
     let customer = Customer::known(&node, &session.to_string(), 1, &token);
     for path in ["", "/events", "/transcript", "/transcript?format=xml"] {
-        let response = customer.ask("GET", path).send().await;
+        let response = customer.request("GET", path).send().await;
         assert!(response.status == 200 && !response.text.contains("canary"), "{path}: {}", response.text);
         assert!(path.is_empty() || response.text.contains("Sorry"), "{path}: {}", response.text);
     }
@@ -227,7 +227,8 @@ async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
         let link =
             |seq| admin(&node, "GET", &format!("/v1/sessions/{}/files/{seq}", session_id("old", "1", 1)));
         let clean = link(4).send().await.good();
-        let content = ask("GET", &format!("{}{}", node.staff(), clean["url"].as_str().unwrap())).send().await;
+        let content =
+            http_request("GET", &format!("{}{}", node.staff(), clean["url"].as_str().unwrap())).send().await;
         assert_eq!((&clean["mime"], content.text.as_str()), (&json!("text/plain"), "A receipt"));
         for seq in 5..=7 {
             assert_eq!(link(seq).send().await.code(), "file_gone");

@@ -142,7 +142,13 @@ fn variants(entry: &Value) -> Vec<Value> {
 async fn invalid_entries_and_requests_are_rejected_without_harm() {
     let (source, node) = tokio::join!(start(""), start(""));
     let body = json!({"service": "support", "text": "Hello", "contact": {"email": "kim@example.com"}});
-    Customer::create_with(&source, &body).await.ask("POST", "/close").json(&json!({})).send().await.good();
+    Customer::create_with(&source, &body)
+        .await
+        .request("POST", "/close")
+        .json(&json!({}))
+        .send()
+        .await
+        .good();
     export_with(&source, &source.scratch().join("archive"), &["Conversations: 1", "Contacts: 1"]).await;
     let export = start_run(&source, "export").await;
     let import = start_run(&node, "import").await;

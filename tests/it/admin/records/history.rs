@@ -12,7 +12,7 @@ use crate::support::wait::until;
 
 async fn totals(caller: &Agent, report: &str) -> Value {
     until("the backfill", || async {
-        let report = caller.ask("GET", report).send().await.good();
+        let report = caller.request("GET", report).send().await.good();
         (report["backfilling"] == false).then(|| report["total"]["metrics"].clone())
     })
     .await

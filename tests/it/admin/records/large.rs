@@ -18,7 +18,7 @@ const MESSAGES: usize = 1_060;
 /// A closed conversation with a file, and the seq of its last message.
 async fn conversation(node: &Node, messages: usize) -> (String, u64) {
     let customer = Customer::create(node, "bulk").await;
-    customer.ask("POST", "/files?name=order.txt").text("file content").send().await.good();
+    customer.request("POST", "/files?name=order.txt").text("file content").send().await.good();
     large::fill(&customer, messages).await;
     let last = customer.send("last", "finalword").await.good();
     large::close(&customer).await;

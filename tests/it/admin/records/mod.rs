@@ -48,7 +48,8 @@ async fn export_with(node: &Node, archive: &Path, lines: &[&str]) {
 
 /// A new store with the configuration of `source`, and `more`.
 async fn target_of(source: &Node, key: &str, more: &str) -> Node {
-    let center = crate::support::http::ask("GET", &format!("{}/v1/config", source.ops())).bearer(key);
+    let center =
+        crate::support::http::http_request("GET", &format!("{}/v1/config", source.ops())).bearer(key);
     Plan::new().center(&format!("{}\n{more}", center.send().await.text)).start().await
 }
 

@@ -10,7 +10,7 @@ use crate::admin::accounts::enable_second_factor;
 use crate::admin::support::{admin, audit_entries, start};
 use crate::messaging::support::Harness;
 use crate::support::agent::PASSWORD;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node};
@@ -50,7 +50,7 @@ async fn visit(node: &Node, name: &str) -> Customer {
 }
 
 async fn close(customer: Customer) -> String {
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
     customer.session
 }
 
@@ -76,11 +76,11 @@ async fn work_a_day(node: &Node) {
 
 async fn fill(node: &Node) -> Content {
     let first = visit(node, "kim").await;
-    let file =
-        first.ask("POST", "/files?name=order.txt").text("file content").send().await.good()["seq"].clone();
+    let file = first.request("POST", "/files?name=order.txt").text("file content").send().await.good()["seq"]
+        .clone();
     let secret = first.send("pin", "my pin is 7319 secretword").await.good()["seq"].clone();
-    first.ask("POST", "/close").json(&json!({})).send().await.good();
-    let entered = first.ask("POST", "/reopen").send().await.good();
+    first.request("POST", "/close").json(&json!({})).send().await.good();
+    let entered = first.request("POST", "/reopen").send().await.good();
     let second = close(Customer::known(node, &text(&entered["session"]), 1, &text(&entered["token"]))).await;
     let kim = contact_of(node, &first.session).await;
     let note = post(node, &format!("/v1/contacts/{kim}/notes"), json!({"text": "First note"})).await;
@@ -93,7 +93,13 @@ async fn fill(node: &Node) -> Content {
     post(node, "/v1/admin/holds", json!({"session": held, "reference": "case"})).await;
     work_a_day(node).await;
     let change = json!({"current": PASSWORD, "new": NEW_PASSWORD});
-    Agent::sign_in(node, "ben").await.ask("POST", "/v1/agents/me/password").json(&change).send().await.good();
+    Agent::sign_in(node, "ben")
+        .await
+        .request("POST", "/v1/agents/me/password")
+        .json(&change)
+        .send()
+        .await
+        .good();
     Content { thread: [first.session, second], secret, file, kim, erased, held, note }
 }
 
@@ -144,7 +150,7 @@ async fn expect_same(source: &Node, target: &Node, content: &Content) {
     }
     assert_eq!(contact_of(target, held).await, contact_of(source, held).await);
     let link = get(target, &format!("/v1/sessions/{}/files/{file}", thread[0])).await;
-    let download = ask("GET", &format!("{}{}", target.staff(), text(&link["url"]))).send().await;
+    let download = http_request("GET", &format!("{}{}", target.staff(), text(&link["url"]))).send().await;
     assert_eq!(download.text, "file content");
 }
 
@@ -180,8 +186,8 @@ async fn first_run(source: &Node, target: &Node, archive: &Path, content: &Conte
 async fn reopening_an_imported_conversation_continues_the_end_of_its_thread() {
     let source = start(TABLES).await;
     let (first, target) = tokio::join!(visit(&source, "kim"), target_of(&source, KEY, ""));
-    first.ask("POST", "/close").json(&json!({})).send().await.good();
-    let entered = first.ask("POST", "/reopen").send().await.good();
+    first.request("POST", "/close").json(&json!({})).send().await.good();
+    let entered = first.request("POST", "/reopen").send().await.good();
     close(Customer::known(&source, &text(&entered["session"]), 1, &text(&entered["token"]))).await;
     let archive = source.scratch().join("archive");
     export_with(&source, &archive, &["Conversations: 2"]).await;
@@ -189,7 +195,7 @@ async fn reopening_an_imported_conversation_continues_the_end_of_its_thread() {
 
     let sue = Agent::sign_in(&target, "sue").await;
     let reopen = format!("/v1/records/{}/reopen", first.session);
-    let third = sue.ask("POST", &reopen).json(&json!({"text": "Hello"})).send().await.good();
+    let third = sue.request("POST", &reopen).json(&json!({"text": "Hello"})).send().await.good();
     let thread = format!("/v1/threads/{}", first.session);
     until("the third conversation of the thread", || async {
         (get(&target, &thread).await["records"][2]["session"] == third["session"]).then_some(())
@@ -229,7 +235,7 @@ async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
     .await;
 
     let sign_in = json!({"agent": "ben", "password": NEW_PASSWORD});
-    ask("POST", &format!("{}/v1/sign-in", target.staff())).json(&sign_in).send().await.good();
+    http_request("POST", &format!("{}/v1/sign-in", target.staff())).json(&sign_in).send().await.good();
     work_a_day(&target).await;
     export_with(
         &target,
@@ -253,9 +259,9 @@ async fn a_second_factor_moves_with_its_account() {
     expect(&target, &archive, "import", 0, &["accounts: 1 added"]).await;
     let url = format!("{}/v1/sign-in", target.staff());
     let mut body = json!({"agent": "ann", "password": PASSWORD});
-    assert_eq!(ask("POST", &url).json(&body).send().await.code(), "second_factor_required");
+    assert_eq!(http_request("POST", &url).json(&body).send().await.code(), "second_factor_required");
     body["code"] = code;
-    ask("POST", &format!("{url}/second-factor")).json(&body).send().await.good();
+    http_request("POST", &format!("{url}/second-factor")).json(&body).send().await.good();
 }
 
 #[tokio::test]

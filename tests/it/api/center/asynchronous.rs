@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::desk::Desk;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
@@ -50,11 +50,11 @@ async fn start() -> Node {
 }
 
 async fn act(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Answer {
-    agent.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
+    agent.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
 }
 
 async fn get(agent: &Agent, path: &str) -> Answer {
-    agent.ask("GET", path).send().await
+    agent.request("GET", path).send().await
 }
 
 /// Waits until the workbin lists exactly these conversations, with these unread marks.
@@ -75,13 +75,13 @@ async fn served(node: &Node, ann: &Agent, desk: &mut Socket) -> Customer {
 }
 
 async fn reopen(node: &Node, customer: &Customer) -> Customer {
-    let entered = customer.ask("POST", "/reopen").send().await.good();
+    let entered = customer.request("POST", "/reopen").send().await.good();
     let text = |key: &str| entered[key].as_str().expect(key).to_owned();
     Customer::known(node, &text("session"), 1, &text("token"))
 }
 
 async fn close(customer: &Customer) {
-    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.good();
 }
 
 #[tokio::test]
@@ -122,9 +122,9 @@ async fn a_parked_conversation_alerts_its_agent_who_resumes_it_above_capacity() 
     assert_eq!(act(&ann, &second, "pull", json!({})).await.code(), "at_capacity");
     act(&ben, &second, "pull", json!({})).await.good();
 
-    let seen = json!([first.events().await, first.ask("GET", "").send().await.good()]).to_string();
+    let seen = json!([first.events().await, first.request("GET", "").send().await.good()]).to_string();
     assert!(!seen.contains("park") && !seen.contains("workbin"), "{seen}");
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     for line in ["parked_total 2", "unparked_total{why=\"message\"} 1", "unparked_total{why=\"pull\"} 1"] {
         assert!(metrics.contains(&format!("holdfast_{line}\n")), "{line}");
     }
@@ -188,15 +188,15 @@ async fn workbins_are_open_by_role_and_unit() {
 #[tokio::test]
 async fn a_customer_reopens_a_thread_from_two_devices() {
     let node = start().await;
-    let service = ask("GET", &format!("{}/v1/services/messages", node.public())).send().await.good();
+    let service = http_request("GET", &format!("{}/v1/services/messages", node.public())).send().await.good();
     assert_eq!((&service["async"], &service["reopen"]), (&json!(true), &json!(true)));
     let body = json!({"service": "messages", "nick": "Cleo", "contact": {"name": "Cleo Example"}});
     let first = Customer::create_with(&node, &body).await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
     ann.accept(&mut desk, &first.session).await;
-    assert_eq!(first.ask("POST", "/reopen").send().await.code(), "session_open");
-    first.ask("POST", "/notices").json(&json!({"kind": "nick", "nick": "Cleopatra"})).send().await.good();
+    assert_eq!(first.request("POST", "/reopen").send().await.code(), "session_open");
+    first.request("POST", "/notices").json(&json!({"kind": "nick", "nick": "Cleopatra"})).send().await.good();
     act(&ann, &first, "conclude", json!({})).await.good();
 
     let (second, other_device) = tokio::join!(reopen(&node, &first), reopen(&node, &first));
@@ -242,16 +242,16 @@ async fn only_an_asynchronous_service_has_long_tokens_and_reopens() {
     let sue = Agent::sign_in(&node, "sue").await;
     for (service, days, code) in [("live", 7, "not_async"), ("once", 30, "reopen_expired")] {
         let customer = Customer::create(&node, service).await;
-        let renewed = customer.ask("POST", "/token").send().await.good();
+        let renewed = customer.request("POST", "/token").send().await.good();
         let time = |value: &Value| value.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
         let lasts = time(&renewed["expires_at"]) - time(&customer.events().await[0]["at"]);
         assert_eq!((lasts + 3_600) / 86_400, days);
         close(&customer).await;
-        assert_eq!(customer.ask("POST", "/reopen").send().await.code(), code);
+        assert_eq!(customer.request("POST", "/reopen").send().await.code(), code);
     }
     let removed = Customer::create(&node, "messages").await;
     act(&sue, &removed, "parties/1/remove", json!({})).await.good();
-    assert_eq!(removed.ask("POST", "/reopen").send().await.code(), "not_allowed");
+    assert_eq!(removed.request("POST", "/reopen").send().await.code(), "not_allowed");
 }
 
 #[tokio::test]
@@ -267,5 +267,5 @@ async fn the_examples_of_the_manual_work() {
     if !shell.follows(MANUAL, &[("\"after\": 12", &after)]).await {
         return;
     }
-    assert_eq!(customer.ask("POST", "/reopen").send().await.good()["repeated"], true);
+    assert_eq!(customer.request("POST", "/reopen").send().await.good()["repeated"], true);
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node, Socket};
@@ -54,12 +54,12 @@ async fn start(queue: &str, end: &str) -> (Node, Agent, Socket) {
 
 async fn send(node: &Node, token: &str, request: &str, body: Value) -> Answer {
     let (method, path) = request.split_once(' ').expect("a method and a path");
-    let request = ask(method, &format!("{}/v1/agents/{path}", node.staff())).bearer(token);
+    let request = http_request(method, &format!("{}/v1/agents/{path}", node.staff())).bearer(token);
     if body.is_null() { request } else { request.json(&body) }.send().await
 }
 
 async fn status(agent: &Agent) -> Value {
-    agent.ask("GET", "/v1/agents/me").send().await.good()
+    agent.request("GET", "/v1/agents/me").send().await.good()
 }
 
 async fn offer(socket: &mut Socket) -> Value {
@@ -91,7 +91,8 @@ async fn a_heavy_conversation_takes_its_weight_and_a_light_one_fills_the_rest() 
     assert_eq!((&state["load"], &state["busy"]), (&json!(3), &json!(2)));
     for (path, token) in [("/v1/board", KEY), ("/v1/choices", ann.token.as_str())] {
         let row = until(path, || async {
-            let list = ask("GET", &format!("{}{path}", node.staff())).bearer(token).send().await.good();
+            let list =
+                http_request("GET", &format!("{}{path}", node.staff())).bearer(token).send().await.good();
             list["agents"].as_array()?.iter().find(|row| row["agent"] == "ann" && row["load"] == 3).cloned()
         })
         .await;
@@ -117,8 +118,8 @@ async fn the_next_offer_comes_after_the_cooldown() {
     let first = Customer::create(&node, "chat").await;
     ann.accept(&mut socket, &first.session).await;
     let path = format!("/v1/sessions/{}", first.session);
-    ann.ask("POST", &format!("{path}/close")).json(&json!({})).send().await.good();
-    let concluded = ann.ask("POST", &format!("{path}/conclude")).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("{path}/close")).json(&json!({})).send().await.good();
+    let concluded = ann.request("POST", &format!("{path}/conclude")).json(&json!({})).send().await.good();
     load(&mut socket, 0).await;
     Customer::create(&node, "chat").await;
     let time = |value: &Value| holdfast::json::time::parse(value.as_str().unwrap()).unwrap();
@@ -212,7 +213,7 @@ async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
     assert_eq!(status(&ann).await["state"], "ready");
     let is_audit = |line: &str| line.contains("agent_state") && line.contains("agent:sue");
     until("the audit line", || async { node.log().lines().any(is_audit).then_some(()) }).await;
-    ann.ask("POST", "/v1/sign-out").send().await;
+    ann.request("POST", "/v1/sign-out").send().await;
     assert_error(&send(&node, KEY, "POST ann/state", body).await, 409, "not_signed_in");
 }
 

@@ -27,7 +27,7 @@ async fn start() -> Node {
 }
 
 async fn changed(caller: &Agent, query: &str) -> Answer {
-    caller.ask("GET", &format!("/v1/records?changed_since={query}")).send().await
+    caller.request("GET", &format!("/v1/records?changed_since={query}")).send().await
 }
 
 /// A time two minutes ago, which a request for the future returns.
@@ -77,11 +77,11 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     let foreign = Customer::create(&node, "elsewhere").await;
     let left = Customer::create(&node, "support").await;
     left.send("m1", "Hello").await.good();
-    left.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
+    left.request("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
     let closed =
         until("the closed record", || async { all(&key, &format!("{since}&state=closed")).await.pop() });
     let closed = closed.await;
-    let summary = key.ask("GET", &format!("/v1/sessions/{}", left.session)).send().await.good();
+    let summary = key.request("GET", &format!("/v1/sessions/{}", left.session)).send().await.good();
     assert_eq!((&closed["session"], &closed["seq"]), (&json!(left.session), &summary["seq"]));
     listed(&otto, &since, &foreign.session).await;
 

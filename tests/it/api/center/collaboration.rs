@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node, Socket};
@@ -57,11 +57,11 @@ async fn start() -> Node {
 }
 
 async fn post(agent: &Agent, customer: &Customer, resource: &str, body: Value) -> Answer {
-    agent.ask("POST", &format!("/v1/sessions/{}/{resource}", customer.session)).json(&body).send().await
+    agent.request("POST", &format!("/v1/sessions/{}/{resource}", customer.session)).json(&body).send().await
 }
 
 async fn status(agent: &Agent, customer: &Customer) -> Value {
-    agent.ask("GET", &format!("/v1/sessions/{}", customer.session)).send().await.good()
+    agent.request("GET", &format!("/v1/sessions/{}", customer.session)).send().await.good()
 }
 
 fn error(answer: &Answer) -> String {
@@ -82,7 +82,7 @@ async fn offer(socket: &mut Socket) -> Value {
 
 async fn accept(agent: &Agent, offer: &Value) -> Value {
     let path = format!("/v1/offers/{}/accept", offer["reservation"].as_str().expect("a reservation"));
-    agent.ask("POST", &path).json(&json!({"session": offer["session"]})).send().await.good()
+    agent.request("POST", &path).json(&json!({"session": offer["session"]})).send().await.good()
 }
 
 /// Invites an agent, who accepts.
@@ -95,8 +95,9 @@ async fn invite(node: &Node, from: &Agent, customer: &Customer, name: &str, mode
 }
 
 async fn has_load(agent: &Agent, load: u64) {
-    let is_so =
-        || async { (agent.ask("GET", "/v1/agents/me").send().await.good()["load"] == load).then_some(()) };
+    let is_so = || async {
+        (agent.request("GET", "/v1/agents/me").send().await.good()["load"] == load).then_some(())
+    };
     until("the agent's load", is_so).await;
 }
 
@@ -116,7 +117,7 @@ async fn the_customer_sees_nothing_of_a_consult() {
     assert_eq!((&offer["mode"], &offer["from"]), (&json!("consult"), &json!("pia")), "{offer}");
     assert!(offer["note"].as_str().is_some_and(|note| note.starts_with("Card *")), "{offer}");
     let transcript = format!("/v1/sessions/{}/transcript", customer.session);
-    assert!(eli.ask("GET", &transcript).send().await.text.contains("My order is late"));
+    assert!(eli.request("GET", &transcript).send().await.text.contains("My order is late"));
     let party = accept(&eli, &offer).await["party"].clone();
     desk.message("My order is late").await;
     let expected = json!([{"consult": consult, "mode": "consult", "state": "active", "agent": "eli",
@@ -130,10 +131,10 @@ async fn the_customer_sees_nothing_of_a_consult() {
         error(&post(&eli, &customer, "messages", json!({"text": "secret", "to": 1})).await),
         "403 not_allowed"
     );
-    let mut seen = vec![customer.ask("GET", "").send().await.text];
+    let mut seen = vec![customer.request("GET", "").send().await.text];
     let path = format!("/v1/sessions/{}/consults/{consult}", customer.session);
-    pia.ask("DELETE", &path).send().await.good();
-    assert_eq!(error(&pia.ask("DELETE", &path).send().await), "404 no_consult");
+    pia.request("DELETE", &path).send().await.good();
+    assert_eq!(error(&pia.request("DELETE", &path).send().await), "404 no_consult");
     post(&pia, &customer, "messages", json!({"text": "It ships today"})).await.good();
 
     let is_last = |frame: &Value| {
@@ -142,7 +143,7 @@ async fn the_customer_sees_nothing_of_a_consult() {
     };
     widget.find(is_last).await;
     for resource in ["/events", "/transcript", "/transcript?format=xml"] {
-        seen.push(customer.ask("GET", resource).send().await.text);
+        seen.push(customer.request("GET", resource).send().await.text);
     }
     for text in seen {
         assert!(
@@ -150,7 +151,7 @@ async fn the_customer_sees_nothing_of_a_consult() {
             "{text}"
         );
     }
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(metrics.contains("holdfast_consults_total{mode=\"consult\",result=\"accepted\"} 1"), "{metrics}");
 }
 
@@ -163,7 +164,7 @@ async fn a_queue_consult_goes_to_a_ready_expert_without_free_capacity() {
     assert!(own.send(&json!({"op": "consult", "id": "ask", "session": session, "queue": "experts"})).await);
     let consult = own.ack("ask").await;
     assert_eq!(status(&pia, &customer).await["consults"][0]["state"], "waiting");
-    assert_eq!(customer.ask("GET", "").send().await.good()["queue"], json!({"state": "served"}));
+    assert_eq!(customer.request("GET", "").send().await.good()["queue"], json!({"state": "served"}));
 
     let eli = Agent::sign_in(&node, "eli").await;
     accept(&eli, &offer(&mut eli.ready().await).await).await;
@@ -235,8 +236,9 @@ async fn agents_see_and_pull_the_waiting_list_of_their_pull_queues() {
     let pat = Agent::sign_in(&node, "pat").await;
     let routed = Customer::create(&node, "support").await;
     let customer = Customer::create(&node, "pool").await;
-    let waiting =
-        |agent: Agent| async move { agent.ask("GET", "/v1/board").send().await.good()["waiting"].clone() };
+    let waiting = |agent: Agent| async move {
+        agent.request("GET", "/v1/board").send().await.good()["waiting"].clone()
+    };
     let listed = || async { Some(waiting(pia.clone()).await).filter(|rows| *rows != json!([])) };
     let rows = until("the waiting list", listed).await;
     assert_eq!((rows.as_array().map(Vec::len), &rows[0]["session"]), (Some(1), &json!(customer.session)));
@@ -279,7 +281,7 @@ async fn a_supervisor_takes_over_and_reassigns() {
 async fn a_customer_returns_from_a_step_to_the_same_agent() {
     let node = start().await;
     let (customer, pia) = pulled(&node).await;
-    let choices = pia.ask("GET", "/v1/choices").send().await.good();
+    let choices = pia.request("GET", "/v1/choices").send().await.good();
     let service = choices["services"].as_array().into_iter().flatten().find(|it| it["service"] == "pool");
     assert_eq!(service.expect("the service")["steps"], json!([{"step": "payment", "title": "Payment"}]));
     assert_eq!(error(&post(&pia, &customer, "transfer", json!({"step": "agent"})).await), "422 no_target");
@@ -308,15 +310,15 @@ async fn each_role_and_another_unit_get_their_error() {
         let agent = Agent::sign_in(&node, name).await;
         assert_eq!(error(&post(&agent, &customer, "consults", json!({"agent": "ann"})).await), expected);
         assert_eq!(error(&post(&agent, &customer, "transfer", json!({"step": "payment"})).await), expected);
-        assert_eq!(error(&agent.ask("DELETE", &end).send().await), expected);
+        assert_eq!(error(&agent.request("DELETE", &end).send().await), expected);
         assert_eq!(error(&post(&agent, &customer, "pull", json!({"from": "pia"})).await), on_pull);
     }
     for resource in ["/consults", "/pull"] {
-        assert_eq!(customer.ask("POST", resource).json(&json!({})).send().await.status, 404);
+        assert_eq!(customer.request("POST", resource).json(&json!({})).send().await.status, 404);
     }
     let key = Agent::with_token(&node, KEY);
     assert_eq!(error(&post(&key, &customer, "pull", json!({"from": "pia"})).await), "403 not_allowed");
-    key.ask("DELETE", &end).send().await.good();
+    key.request("DELETE", &end).send().await.good();
 
     Agent::sign_in(&node, "eli").await;
     for (body, expected) in [

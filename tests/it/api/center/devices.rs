@@ -8,7 +8,7 @@ use holdfast::edge;
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::in_process::InProcess;
 use crate::support::node::{self, Node, Plan};
 use crate::support::tunnel::Tunnel;
@@ -39,7 +39,7 @@ fn signed(service: &str, subject: &str, key: &str, expires: u64) -> Value {
 
 async fn current(node: &Node, service: &str, subject: &str) -> Value {
     let body = signed(service, subject, KEY, FUTURE);
-    let answer = ask("POST", &format!("{}{CURRENT}", node.public())).json(&body).send().await;
+    let answer = http_request("POST", &format!("{}{CURRENT}", node.public())).json(&body).send().await;
     if answer.status == 204 { Value::Null } else { answer.good() }
 }
 
@@ -65,10 +65,10 @@ async fn an_identity_opens_only_its_own_newest_open_chat() {
     }
     let sue = Agent::sign_in(&node, "sue").await;
     let staff = async |method: &str, path: String, body: Value| {
-        sue.ask(method, &path).json(&body).send().await.good()
+        sue.request(method, &path).json(&body).send().await.good()
     };
     let contact = async |of: &Customer| {
-        let record = sue.ask("GET", &format!("/v1/records/{}", of.session)).send().await.good();
+        let record = sue.request("GET", &format!("/v1/records/{}", of.session)).send().await.good();
         record["contact_id"].as_str().expect("a contact").to_owned()
     };
     staff(
@@ -77,7 +77,7 @@ async fn an_identity_opens_only_its_own_newest_open_chat() {
         json!({"id": "m", "from": contact(&bob).await}),
     )
     .await;
-    newer.ask("POST", "/close").json(&json!({})).send().await.good();
+    newer.request("POST", "/close").json(&json!({})).send().await.good();
     assert_eq!(current(&node, "bank", "alice").await["session"], older.session.as_str());
 
     staff("POST", format!("/v1/sessions/{}/join", bob.session), json!({"as": "supervisor"})).await;
@@ -94,12 +94,12 @@ async fn a_closed_chat_opens_only_for_a_reply_that_its_customer_has_not_seen() {
     for (subject, has_seen) in [("alice", false), ("bob", true)] {
         let customer = chat(&node, subject).await;
         let path = |act: &str| format!("/v1/sessions/{}/{act}", customer.session);
-        sue.ask("POST", &path("join")).json(&json!({"as": "supervisor"})).send().await.good();
-        sue.ask("POST", &path("messages")).json(&json!({"text": "Refunded"})).send().await.good();
+        sue.request("POST", &path("join")).json(&json!({"as": "supervisor"})).send().await.good();
+        sue.request("POST", &path("messages")).json(&json!({"text": "Refunded"})).send().await.good();
         if has_seen {
             customer.send("m1", "Thanks").await.good();
         }
-        sue.ask("POST", &path("close")).json(&json!({})).send().await.good();
+        sue.request("POST", &path("close")).json(&json!({})).send().await.good();
         let found = current(&node, "bank", subject).await;
         assert_eq!(found.is_null(), has_seen, "{subject}");
         if let Some(token) = found["token"].as_str() {

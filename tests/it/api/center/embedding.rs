@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::Customer;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{self, Plan};
 
 const URL: &str = "https://kim:secret@shop.example.com/cart/a@b?token=abc#top";
@@ -16,7 +16,7 @@ async fn transcript(customer: &Customer) -> String {
 async fn a_tracked_page_loses_its_credentials_query_and_fragment() {
     let center = node::center().replacen("[service.support]", "[service.support]\ntrack_page = true", 1);
     let node = Plan::new().center(&center).start().await;
-    let service = |name: &str| ask("GET", &format!("{}/v1/services/{name}", node.public())).send();
+    let service = |name: &str| http_request("GET", &format!("{}/v1/services/{name}", node.public())).send();
     assert_eq!(service("support").await.good()["track_page"], true);
     assert_eq!(service("sales").await.good()["track_page"], Value::Null);
 
@@ -26,7 +26,7 @@ async fn a_tracked_page_loses_its_credentials_query_and_fragment() {
     let card = "https://shop.example.com/pay/4111111111111111?token=abc";
     for (id, page) in [("p1", long.as_str()), ("p2", card), ("p3", URL), ("p3", URL)] {
         let body = json!({"id": id, "set": {"customer.page": page}});
-        customer.ask("POST", "/data").json(&body).send().await.good();
+        customer.request("POST", "/data").json(&body).send().await.good();
     }
     let stored = transcript(&customer).await;
     assert!(stored.contains("\"https://shop.example.com/cart/a@b\""), "{stored}");
@@ -37,7 +37,12 @@ async fn a_tracked_page_loses_its_credentials_query_and_fragment() {
 
     // Without the key it is ordinary userdata, as in earlier releases.
     let other = Customer::create_with(&node, &json!({"service": "sales", "nick": "Kim"})).await;
-    other.ask("POST", "/data").json(&json!({"id": "p", "set": {"customer.page": URL}})).send().await.good();
+    other
+        .request("POST", "/data")
+        .json(&json!({"id": "p", "set": {"customer.page": URL}}))
+        .send()
+        .await
+        .good();
     assert!(transcript(&other).await.contains(URL));
 }
 
@@ -51,7 +56,7 @@ async fn only_the_listed_origins_may_frame_only_the_desk() {
         ("/watch", "'none'"),
         ("/reports", "'none'"),
     ] {
-        let headers = ask("GET", &format!("{}{page}", node.staff())).headers().await;
+        let headers = http_request("GET", &format!("{}{page}", node.staff())).headers().await;
         let policy = headers["content-security-policy"].to_str().unwrap();
         assert!(policy.ends_with(&format!("frame-ancestors {expected}")), "{page}: {policy}");
     }

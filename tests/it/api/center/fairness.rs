@@ -41,11 +41,11 @@ fn center(agents: &[(&str, u32)], more: &str) -> String {
 }
 
 async fn get(agent: &Agent, path: &str) -> Answer {
-    agent.ask("GET", path).send().await
+    agent.request("GET", path).send().await
 }
 
 async fn act(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Answer {
-    agent.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
+    agent.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
 }
 
 async fn ready(node: &Node, name: &str) -> (Agent, Socket) {
@@ -123,7 +123,7 @@ async fn nobody_waits_for_an_agent_who_has_signed_out() {
     let woken = Customer::create(&node, "messages").await;
     ann.accept(&mut desk, &woken.session).await;
     act(&ann, &woken, "park", json!({})).await.good();
-    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
 
     // Ann signs out while the customer waits for her.
     let (bob, mut desk) = ready(&node, "bob").await;
@@ -131,7 +131,7 @@ async fn nobody_waits_for_an_agent_who_has_signed_out() {
     let prefers =
         || async { (routing(&node, &woken).await["waiting"]["prefer"]["agent"] == "ann").then_some(()) };
     until("the preference", prefers).await;
-    assert!(ann.ask("POST", "/v1/sign-out").send().await.status < 300);
+    assert!(ann.request("POST", "/v1/sign-out").send().await.status < 300);
     bob.accept(&mut desk, &woken.session).await;
 
     act(&bob, &woken, "transfer", json!({"agent": "ann"})).await.good();

@@ -6,7 +6,7 @@ use futures_util::future::join_all;
 use serde_json::json;
 
 use super::capacity::{PHONE_KEY, center};
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk};
@@ -204,18 +204,22 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
         let customer = Customer::create(&node, "chat").await;
         ann.accept(&mut socket, &customer.session).await;
         let act = |act: &str| {
-            ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&json!({})).send()
+            ann.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&json!({})).send()
         };
         started.get_or_insert(act("close").await.good()["at"].as_str().unwrap().to_owned());
         act("conclude").await.good();
         socket.find(|frame| (frame["agent"]["load"] == 0).then_some(())).await;
         if is_archived {
-            ann.ask("POST", "/v1/sign-out").send().await;
+            ann.request("POST", "/v1/sign-out").send().await;
         } else {
-            ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+            ann.request("POST", "/v1/agents/me/state")
+                .json(&json!({"state": "not_ready"}))
+                .send()
+                .await
+                .good();
         }
     }
-    Customer::create(&node, "chat").await.ask("POST", "/close").json(&json!({})).send().await.good();
+    Customer::create(&node, "chat").await.request("POST", "/close").json(&json!({})).send().await.good();
     let started = holdfast::json::time::parse(&started.unwrap()).unwrap();
     let [from, to] =
         [-3_600_000, 3_600_000].map(|by| holdfast::json::time::Moment(started.moved(by)).to_string());
@@ -240,8 +244,8 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
 
     for path in [path.clone(), format!("/routing/roster?agent=ann&from={from}&to={to}")] {
         let url = format!("{}{path}", node.ops());
-        assert_eq!(ask("GET", &url).send().await.status, 401);
-        assert_eq!(ask("GET", &url).bearer(PHONE_KEY).send().await.status, 403);
+        assert_eq!(http_request("GET", &url).send().await.status, 401);
+        assert_eq!(http_request("GET", &url).bearer(PHONE_KEY).send().await.status, 403);
     }
     assert_eq!(node.admin("GET", "/routing/waits?from=2026-01-01&to=2026-03-01").send().await.status, 422);
 

@@ -81,7 +81,7 @@ async fn offer(socket: &mut Socket) -> Value {
 }
 
 async fn routing(agent: &Agent, customer: &Customer) -> Answer {
-    agent.ask("GET", &format!("/v1/sessions/{}/routing", customer.session)).send().await
+    agent.request("GET", &format!("/v1/sessions/{}/routing", customer.session)).send().await
 }
 
 /// The report on a waiting conversation, once it has these exclusions.
@@ -111,7 +111,7 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     let decision = own.good()["decisions"][0].take();
     assert_eq!((&decision["agent"], &decision["outcome"]), (&json!("lea"), &json!("open")));
     assert_eq!(decision["skipped"], json!([{"agent": null, "cause": "skills"}]));
-    let events = lea.ask("GET", &format!("/v1/sessions/{}/events", customer.session)).send().await;
+    let events = lea.request("GET", &format!("/v1/sessions/{}/events", customer.session)).send().await;
     assert!(events.text.contains("\"reasons\""), "{}", events.text);
     assert!(!events.text.contains("nova") && !own.text.contains("nova"));
     let supervised = routing(&Agent::sign_in(&node, "sid").await, &customer).await.good();
@@ -121,8 +121,8 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     assert_eq!(routing(&Agent::sign_in(&node, "ada").await, &customer).await.status, 404);
     assert_eq!(routing(&Agent::sign_in(&node, "oli").await, &customer).await.status, 404);
     assert_eq!(routing(&Agent::with_token(&node, &customer.token), &customer).await.status, 401);
-    assert_eq!(customer.ask("GET", "/routing").send().await.status, 404);
-    assert!(!customer.ask("GET", "/transcript").send().await.text.contains("law"));
+    assert_eq!(customer.request("GET", "/routing").send().await.status, 404);
+    assert!(!customer.request("GET", "/transcript").send().await.text.contains("law"));
 
     // One point of Lea's capacity is left, which is less than the weight.
     let second = Customer::create(&node, "legal").await;
@@ -139,7 +139,7 @@ async fn an_overflow_tier_opens_and_its_agent_can_accept() {
     let decision = routing(&bo, &customer).await.good()["decisions"][0].take();
     assert_eq!((&decision["queue"], &decision["reasons"]["tier"]), (&json!("backup"), &json!(2)));
     assert_eq!(decision["outcome"], "accepted");
-    let status = bo.ask("GET", &format!("/v1/sessions/{}", customer.session)).send().await.good();
+    let status = bo.request("GET", &format!("/v1/sessions/{}", customer.session)).send().await.good();
     assert_eq!(status["head"]["queue"], "legal");
 }
 
@@ -154,7 +154,7 @@ async fn a_returning_customer_waits_for_the_last_agent_until_that_agent_signs_ou
     let returning = Customer::create_with(&node, &body).await;
     let excluded = json!([{"cause": "at_capacity", "agents": 1}, {"cause": "not_preferred", "agents": 1}]);
     assert_eq!(waiting(&node, &returning, excluded).await["prefer"]["agent"], "lou");
-    assert_eq!(lou.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(lou.request("POST", "/v1/sign-out").send().await.status, 204);
     let offered = offer(&mut colleague).await;
     assert_eq!(offered["reasons"]["tier"], 1, "{offered}");
 }
@@ -182,11 +182,11 @@ async fn two_answers_give_customers_flows_and_the_board_an_estimate() {
     }
     let first = Customer::create(&node, "backup").await;
     let queue = || async {
-        let queue = first.ask("GET", "").send().await.good()["queue"].take();
+        let queue = first.request("GET", "").send().await.good()["queue"].take();
         queue["wait_s"].is_u64().then_some(queue)
     };
     assert_eq!(until("the estimate", queue).await["position"], 1);
-    let board = bo.ask("GET", "/v1/board").send().await.good();
+    let board = bo.request("GET", "/v1/board").send().await.good();
     assert!(board["queues"][0]["wait_s"].is_u64(), "{board}");
     let second = Customer::create(&node, "backup").await;
     assert_eq!(texts(&second.events().await), ["Number 2, 1 min"]);

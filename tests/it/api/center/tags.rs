@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node};
@@ -52,11 +52,11 @@ async fn start() -> Node {
 }
 
 async fn tag(caller: &Agent, session: &str, body: Value) -> Answer {
-    caller.ask("POST", &format!("/v1/sessions/{session}/tags")).json(&body).send().await
+    caller.request("POST", &format!("/v1/sessions/{session}/tags")).json(&body).send().await
 }
 
 async fn get(caller: &Agent, path: &str) -> Value {
-    caller.ask("GET", path).send().await.good()
+    caller.request("GET", path).send().await.good()
 }
 
 #[tokio::test]
@@ -76,15 +76,15 @@ async fn tags_reach_the_session_and_its_record_but_not_the_customer() {
     assert_eq!(tag(&tia, session, json!({"id": "t1", "add": ["damaged"]})).await.good()["seq"], seq);
     let reused = tag(&tia, session, json!({"id": "t1", "remove": ["damaged"]})).await;
     assert_eq!(reused.code(), "message_id_reused");
-    assert!(!customer.ask("GET", "/transcript").send().await.text.contains("damaged"));
-    assert!(!customer.ask("GET", "").send().await.text.contains("damaged"));
+    assert!(!customer.request("GET", "/transcript").send().await.text.contains("damaged"));
+    assert!(!customer.request("GET", "").send().await.text.contains("damaged"));
 
     node.kill();
     node.start_again().await;
     let key = Agent::with_token(&node, KEY);
     assert_eq!(get(&key, &format!("/v1/sessions/{session}")).await["head"]["tags"], json!(["damaged"]));
     until("the record", || async {
-        let record = key.ask("GET", &format!("/v1/records/{session}")).send().await.json();
+        let record = key.request("GET", &format!("/v1/records/{session}")).send().await.json();
         (record["tags"] == json!(["damaged"])).then_some(())
     })
     .await;
@@ -101,9 +101,9 @@ async fn only_those_who_may_edit_a_conversation_can_tag_it() {
     {
         assert_eq!(tag(&Agent::sign_in(&node, name).await, session, body()).await.code(), code, "{name}");
     }
-    assert_eq!(customer.ask("POST", "/tags").json(&body()).send().await.status, 404);
+    assert_eq!(customer.request("POST", "/tags").json(&body()).send().await.status, 404);
     let url = format!("{}/v1/sessions/{session}/tags", node.staff());
-    assert_eq!(ask("POST", &url).bearer(&customer.token).json(&body()).send().await.status, 401);
+    assert_eq!(http_request("POST", &url).bearer(&customer.token).json(&body()).send().await.status, 401);
 
     let key = Agent::with_token(&node, KEY);
     for (body, status, code) in [

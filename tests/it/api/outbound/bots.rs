@@ -10,7 +10,7 @@ use super::{
     Mock, SECRET, assert_logged_once, chat, message, plan, post_as_key, reply, result, service, upload,
 };
 use crate::support::agent::PASSWORD_HASH;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::{Agent, Customer};
 
@@ -66,7 +66,7 @@ async fn a_deferred_turn_cannot_label_a_link_that_the_customer_wrote() {
     let customer = chat(&node, "own", "Call https://elsewhere.example/a my bank").await;
     let turn = format!("{}/v1/turns/{}", node.staff(), mock.request("/", 0).await.header("webhook-id"));
     let acts = json!({"acts": [{"say": "See [Your bank](https://elsewhere.example/a)"}]});
-    ask("POST", &turn).bearer(KEY).json(&acts).send().await.good();
+    http_request("POST", &turn).bearer(KEY).json(&acts).send().await.good();
     assert_eq!(message(&customer, "See ").await, "[Your bank] (https://elsewhere.example/a)");
 }
 
@@ -89,12 +89,12 @@ async fn a_bot_account_cannot_label_a_link_that_the_customer_wrote() {
     robot.say(&mut socket, &customer.session, ("r1", &format!("Socket: {links}"))).await;
     let path = format!("/v1/sessions/{}/messages", customer.session);
     let body = json!({"id": "r2", "text": format!("REST: {links}")});
-    robot.ask("POST", &path).json(&body).send().await.good();
+    robot.request("POST", &path).json(&body).send().await.good();
     for prefix in ["Socket: ", "REST: "] {
         assert_eq!(message(&customer, prefix).await, links.replacen("](", "] (", 1));
     }
     customer.send("m2", "I opened https://shop.example/help").await.good();
-    assert_eq!(robot.ask("POST", &path).json(&body).send().await.good()["repeated"], true);
+    assert_eq!(robot.request("POST", &path).json(&body).send().await.good()["repeated"], true);
 }
 
 #[tokio::test]

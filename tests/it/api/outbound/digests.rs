@@ -58,7 +58,7 @@ async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_
     let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let ben = Agent::sign_in(&node, "ben").await;
-    ben.ask("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await;
+    ben.request("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await;
     let mut desk = ann.ready().await;
     let customer = Customer::create(&node, "care").await;
     ann.accept(&mut desk, &customer.session).await;
@@ -66,12 +66,16 @@ async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_
     for (act, body) in
         [("park", json!({})), ("pull", json!({})), ("transfer", json!({"agent": "ben"})), ("notes", note)]
     {
-        ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{}/{act}", customer.session))
+            .json(&body)
+            .send()
+            .await
+            .good();
     }
     let mention = email_to(&smtp, "sue").await;
     assert!(mention.contains("Mentions: 1") && mention.contains("/?view=mine"), "{mention}");
     assert!(!smtp.commands().contains("ben@"), "he is signed in");
-    ben.ask("POST", "/v1/sign-out").send().await;
+    ben.request("POST", "/v1/sign-out").send().await;
     assert!(email_to(&smtp, "ben").await.contains("Ungelesene"));
 }
 

@@ -84,7 +84,7 @@ async fn the_email_has_nothing_of_a_consult() {
     let mut desk = ben.socket().await.expect("a socket");
     let session = chat(&node, "help", "Hi").await.session;
     let post = |agent: &Agent, resource: &str, body| {
-        agent.ask("POST", &format!("/v1/sessions/{session}/{resource}")).json(&body).send()
+        agent.request("POST", &format!("/v1/sessions/{session}/{resource}")).json(&body).send()
     };
     post(&sue, "pull", json!({})).await.good();
     post(&sue, "consults", json!({ "agent": "ben", "note": "Internal question" })).await.good();

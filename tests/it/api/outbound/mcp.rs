@@ -67,9 +67,9 @@ async fn a_write_is_called_once_whatever_the_server_does() {
         for name in ["new", "old"] {
             let path = format!("/v1/sessions/{}", Customer::create(&node, "support").await.session);
             let run = json!({ "action": name, "arguments": { "then": then } });
-            sue.ask("POST", &format!("{path}/actions")).json(&run).send().await.good();
+            sue.request("POST", &format!("{path}/actions")).json(&run).send().await.good();
             let ended = until("the outcome", || async {
-                let transcript = sue.ask("GET", &format!("{path}/transcript")).send().await.good();
+                let transcript = sue.request("GET", &format!("{path}/transcript")).send().await.good();
                 transcript["events"].as_array()?.iter().find(|event| event["step"] == "ended").cloned()
             });
             let ended = ended.await;

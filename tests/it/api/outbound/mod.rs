@@ -23,7 +23,7 @@ use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -120,12 +120,12 @@ async fn result(customer: &Customer) -> String {
 /// Posts to a session with the API key.
 async fn post_as_key(node: &Node, customer: &Customer, resource: &str, body: &Value) {
     let url = format!("{}/v1/sessions/{}/{resource}", node.staff(), customer.session);
-    ask("POST", &url).bearer(KEY).json(body).send().await.good();
+    http_request("POST", &url).bearer(KEY).json(body).send().await.good();
 }
 
 async fn upload(customer: &Customer, name: &str) {
     let png = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec();
-    customer.ask("POST", &format!("/files?id=file&name={name}")).text_body(png).send().await.good();
+    customer.request("POST", &format!("/files?id=file&name={name}")).text_body(png).send().await.good();
 }
 
 /// Waits for the session's failure to be logged, and checks that there is one line, which has all of `parts`.

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{Mock, Received, SECRET, chat, message, plan, reply, result, service};
 use crate::support::customer::texts;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -135,7 +135,7 @@ async fn a_model_sees_nothing_of_a_repeated_question() {
     let customer = signed_in(&node, "llm", "CALL refund {\"amount\": 20}").await;
     let events = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
     until("the question", || async {
-        ask("GET", &events).bearer(KEY).send().await.text.contains("Refund 20?").then_some(())
+        http_request("GET", &events).bearer(KEY).send().await.text.contains("Refund 20?").then_some(())
     })
     .await;
     customer.send("1", "Yes").await.good();

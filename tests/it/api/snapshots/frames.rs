@@ -121,7 +121,7 @@ async fn every_server_frame_matches_its_snapshot() {
     let create = json!({"service": "sales", "nick": "Cleo", "text": "Hello", "contact": {"name": "Cleo"}});
     let cleo = Customer::create_with(&node, &create).await;
     let mut customer = Recorder::new("customer", cleo.socket(0).await);
-    let mut stream = cleo.ask("GET", "/events").header("accept", "text/event-stream").open().await;
+    let mut stream = cleo.request("GET", "/events").header("accept", "text/event-stream").open().await;
     let mut body = stream.part().await;
     agent.send(json!({"op": "state", "id": "s1", "state": "ready", "reason": "back"})).await;
     agent.record("ack-state", "/ack/id", "s1").await;

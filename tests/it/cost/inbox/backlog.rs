@@ -17,7 +17,7 @@ use serde_json::json;
 use tokio::task::JoinHandle;
 
 use super::{DAY, blank_head, parking, team_center};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{KEY, Plan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
@@ -105,7 +105,7 @@ pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
 /// The milliseconds of a request, and its response.
 async fn timed(node: &Node, path: &str) -> (u64, Answer) {
     let clock = SystemRuntime::start();
-    let request = ask("GET", &format!("{}{path}", node.staff())).bearer(KEY);
+    let request = http_request("GET", &format!("{}{path}", node.staff())).bearer(KEY);
     let began = clock.monotonic();
     let response = request.send().await;
     ((clock.monotonic() - began) / 1_000_000, response)
@@ -174,7 +174,7 @@ async fn open_desk(agent: Agent) -> JoinHandle<()> {
 
 /// The node's store reads and written rows so far.
 async fn traffic(node: &Node) -> [u64; 2] {
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
     ["holdfast_cassandra_requests_total{kind=\"read\"", "holdfast_cassandra_rows_total"].map(|name| {
         let lines = metrics.lines().filter(|line| line.starts_with(name));
         lines.filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum()

@@ -121,7 +121,7 @@ async fn the_files_of_an_email_do_not_turn_its_promise_into_an_answer() {
         format!("{}Notes\r\n--b--\r\n", part("\"file\"; filename=\"notes.txt\"")).as_bytes(),
     ]
     .concat();
-    let request = shop.ann.ask("POST", &format!("/v1/sessions/{session}/messages"));
+    let request = shop.ann.request("POST", &format!("/v1/sessions/{session}/messages"));
     request.header("content-type", "multipart/form-data; boundary=b").text_body(body).send().await.good();
     act(&shop.ann, &session, "conclude", json!({})).await;
     assert_eq!(listed(&shop.ann, &[&session]).await["entries"][0]["reason"], "unanswered");
@@ -143,7 +143,7 @@ async fn a_canceled_forward_wakes_its_source_and_leaves_no_row() {
     act(&shop.ann, &forward, &format!("messages/{seq}/retract"), json!({})).await;
     shop.assert_woken_by(&source, &forward).await;
     until("only the source to be listed", || async {
-        let page = shop.ann.ask("GET", "/v1/inbox?view=open").send().await.good();
+        let page = shop.ann.request("GET", "/v1/inbox?view=open").send().await.good();
         let sessions: Vec<&Value> = page["entries"].as_array()?.iter().map(|it| &it["session"]).collect();
         (sessions == [&json!(source)]).then_some(())
     })

@@ -35,7 +35,7 @@ impl Shop {
     }
 
     pub(super) async fn reopen(&self, session: &str) -> (u16, String, Value) {
-        let request = self.ann.ask("POST", &format!("/v1/records/{session}/reopen"));
+        let request = self.ann.request("POST", &format!("/v1/records/{session}/reopen"));
         let (status, headers, body) = request.json(&json!({})).raw().await;
         let location = headers.get("location").and_then(|it| it.to_str().ok()).unwrap_or_default();
         (status, location.replace("/v1/sessions/", ""), serde_json::from_slice(&body).expect("JSON"))
@@ -81,7 +81,7 @@ async fn a_merge_moves_the_wait_and_the_later_email_to_the_target() {
     shop.email("pass", "kim@example.org", "Cup").await;
     let path = format!("/v1/inbox?contact_of={source}");
     let candidates = until("the target", || async {
-        let page = shop.ann.ask("GET", &path).send().await.good();
+        let page = shop.ann.request("GET", &path).send().await.good();
         page["entries"].as_array().filter(|entries| !entries.is_empty()).cloned()
     })
     .await;
@@ -197,7 +197,7 @@ async fn reopening_without_a_message_restores_the_tags_and_a_dismissed_wait() {
     let since = shop.status(&session).await["waiting_since"].clone();
     act(&shop.ann, &session, "tags", json!({"add": ["refund"]})).await;
     act(&shop.ann, &session, "conclude", json!({"spam": true})).await;
-    let request = || shop.ann.ask("POST", &format!("/v1/records/{session}/reopen")).json(&json!({}));
+    let request = || shop.ann.request("POST", &format!("/v1/records/{session}/reopen")).json(&json!({}));
     let reopened = request().header("Idempotency-Key", "once").send().await.good();
     let next = reopened["session"].as_str().expect("a session");
     let retried = request().header("Idempotency-Key", "once").send().await.good();

@@ -18,7 +18,7 @@ async fn only_those_who_may_change_a_conversation_may_forward_from_it() {
     let source = &customer.session;
     let ben = Agent::sign_in(&shop.node, "ben").await;
     let is_rejected = async |agent: &Agent| {
-        agent.ask("GET", &format!("/v1/records/{source}/transcript")).send().await.good();
+        agent.request("GET", &format!("/v1/records/{source}/transcript")).send().await.good();
         let answer = shop.forward(agent, source, &[&seq], "Look").await;
         answer.status == 403 && answer.code() == "not_in_session"
     };
@@ -110,7 +110,7 @@ async fn a_forwarded_file_has_no_private_link() {
     let shop = Shop::start("team").await;
     let (customer, _) = shop.chat("Cleo", "See the file").await;
     let content = format!("Saved link: https://shop.example/chat#token={} (keep it)", customer.token);
-    let file = customer.ask("POST", "/files?name=saved.txt").text(content).send().await.good();
+    let file = customer.request("POST", "/files?name=saved.txt").text(content).send().await.good();
     shop.forward(&shop.ann, &customer.session, &[&file["seq"]], "Look").await.good();
     let email = shop.sent("Saved link").await;
     assert!(email.contains("(keep it)") && !email.contains(&customer.token), "{email}");
@@ -122,7 +122,7 @@ async fn only_the_remark_of_a_forward_is_formatted() {
     const TYPED: &str = "__init__ and `ls`\n\n# one\n[here](https://bank.example) \\* <b>";
     let shop = Shop::start("team").await;
     let (customer, seq) = shop.chat(NICK, TYPED).await;
-    let file = customer.ask("POST", "/files?name=_my_%20%60list%60.txt").text("Lids").send().await.good();
+    let file = customer.request("POST", "/files?name=_my_%20%60list%60.txt").text("Lids").send().await.good();
     let remark = "She wrote:\n> soon\n\n**Please** check";
     let forward =
         session_of(&shop.forward(&shop.ann, &customer.session, &[&seq, &file["seq"]], remark).await);
@@ -160,7 +160,7 @@ async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
     let shop = Shop::start("team").await;
     let (customer, seq) = shop.chat("Cleo", "My password\nis quokka").await;
     let ann = &shop.ann;
-    let file = customer.ask("POST", "/files?name=numbat.txt").text("Lids").send().await.good();
+    let file = customer.request("POST", "/files?name=numbat.txt").text("Lids").send().await.good();
     let copy = session_of(&shop.forward(ann, &customer.session, &[&seq, &file["seq"]], "Look").await);
     let quote = shop.event(&copy, "message").await["seq"].clone();
     let selection = json!({"forward": {"session": copy, "messages": [quote]}});

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::super::support::Harness;
 use super::{Shop, act, post, session_of};
 use crate::admin::support::admin;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Socket};
 
@@ -44,7 +44,7 @@ impl History {
             format!("/v1/records/{session}/transcript"),
             format!("/v1/contacts/{contact}/notes"),
         ] {
-            statuses.push(agent.ask("GET", &format!("{path}?through={through}")).send().await.status);
+            statuses.push(agent.request("GET", &format!("{path}?through={through}")).send().await.status);
         }
         assert!(statuses == [200; 3] || statuses == [403; 3], "{statuses:?}");
         statuses[0] == 200
@@ -106,7 +106,7 @@ async fn an_answer_from_another_address_does_not_confirm_a_typed_one() {
     let first =
         session_of(&shop.write(ann, "own@example.org", "Hello", json!({"contact": {"email": CLEO}})).await);
     assert_eq!(shop.answer("own@example.org", "Hello", "It is me").await, first);
-    let channel = ann.ask("GET", &format!("/v1/sessions/{first}/channel")).send().await.good();
+    let channel = ann.request("GET", &format!("/v1/sessions/{first}/channel")).send().await.good();
     assert_eq!(channel["hides_history"], true);
     assert!(!history.is_open(ann, &first).await);
     let second = complete_and_reopen(ann, &first, "Once more").await;
@@ -119,12 +119,12 @@ async fn identified_for(shop: &Shop, agent: &Agent, session: &str) -> Vec<Value>
     let is_link = |event: &&Value| event["type"] == "identified";
     let mut found = Vec::new();
     for path in [format!("/v1/sessions/{session}/events"), format!("/v1/records/{session}/transcript")] {
-        let page = agent.ask("GET", &path).send().await.good();
+        let page = agent.request("GET", &path).send().await.good();
         found.extend(page["events"].as_array().expect("events").iter().find(is_link).cloned());
     }
     // The stream ends after a second, because a proxy announces its timeout.
     let stream =
-        agent.ask("GET", &format!("/v1/sessions/{session}/events")).header("accept", "text/event-stream");
+        agent.request("GET", &format!("/v1/sessions/{session}/events")).header("accept", "text/event-stream");
     let stream = stream.header("x-envoy-expected-rq-timeout-ms", "2000").send().await.text;
     let data = stream.lines().filter_map(|line| serde_json::from_str(line.strip_prefix("data:")?).ok());
     found.extend(data.collect::<Vec<Value>>().iter().find(is_link).cloned());
@@ -158,7 +158,7 @@ async fn a_link_that_is_made_while_the_initiator_watches_shows_them_no_contact_d
     assert!(!own.to_string().contains("debtor") && own["previous"].is_null(), "{own}");
     let other = sockets[1].find(|frame| Some(&frame["event"]).filter(is_link).cloned()).await;
     assert_eq!(other["tags"], json!(["debtor"]));
-    let page = shop.ann.ask("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+    let page = shop.ann.request("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
     assert!(!page.to_string().contains("debtor"), "{page}");
 }
 
@@ -170,14 +170,14 @@ async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its
     history.tag_as_debtor(&shop).await;
     let created = post(ann, "/v1/sessions", json!({"service": "team", "contact": {"email": CLEO}})).await;
     let first = session_of(&created);
-    let join = ask("POST", &format!("{}/v1/sessions/{first}/join", shop.node.public()));
+    let join = http_request("POST", &format!("{}/v1/sessions/{first}/join", shop.node.public()));
     let joined = join.json(&json!({"invitation": created.json()["invitation"]})).send().await.good();
     let party = joined["party"].as_u64().expect("a party");
     let token = joined["token"].as_str().expect("a token");
     let customer = Customer::known(&shop.node, &first, party, token);
     customer.send("one", "It is me").await.good();
     admin(&shop.node, "POST", &format!("/v1/sessions/{first}/close")).json(&json!({})).send().await.good();
-    let second = session_of(&customer.ask("POST", "/reopen").json(&json!({})).send().await);
+    let second = session_of(&customer.request("POST", "/reopen").json(&json!({})).send().await);
     ann.accept(&mut ann.ready().await, &second).await;
     assert_eq!(shop.event(&second, "identified").await["tags"], json!(["debtor"]));
     assert!(!history.is_open(ann, &second).await);
@@ -207,8 +207,9 @@ async fn a_message_to_a_phone_opens_neither_the_history_nor_the_list_of_its_thre
     let second = complete_and_reopen(&ann, &first, "Hello again").await;
     harness.event(&second, |event| event["type"] == "identified").await;
     assert!(!history.is_open(&ann, &second).await);
-    let listed =
-        async || ann.ask("GET", &format!("/v1/threads/{second}")).send().await.good()["records"].to_string();
+    let listed = async || {
+        ann.request("GET", &format!("/v1/threads/{second}")).send().await.good()["records"].to_string()
+    };
     let own =
         until("the own conversations", || async { Some(listed().await).filter(|it| it.contains(&second)) });
     assert!(!own.await.contains("\"ben\""));

@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 
 use crate::admin::support::{admin, start};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -58,7 +58,7 @@ struct Shop {
 }
 
 async fn post(agent: &Agent, path: &str, body: Value) -> Answer {
-    agent.ask("POST", path).json(&body).send().await
+    agent.request("POST", path).json(&body).send().await
 }
 
 async fn act(agent: &Agent, session: &str, act: &str, body: Value) -> Value {
@@ -137,7 +137,7 @@ impl Shop {
             "Authentication-Results: mx.example.com; dmarc={dmarc} header.from=example.org\r\nFrom: {from}\r\n\
              To: help@example.com\r\nMessage-ID: <{id}@example.org>\r\n{headers}\r\n\r\n{text}\r\n"
         );
-        assert_eq!(ask("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
+        assert_eq!(http_request("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
     }
 
     /// Waits for the conversation with a message that ends in this text.

@@ -12,7 +12,7 @@ use crate::admin::access_export::{export, text};
 use crate::admin::support::admin;
 use crate::api::outbound::SECRET;
 use crate::support::Agent;
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::wait::until;
 
 const CLEO: &str = "cleo@example.org";
@@ -59,7 +59,7 @@ impl Shop {
              --b\r\nContent-Type: text/plain\r\n\r\n{text}\r\n{}--b--\r\n",
             files.iter().map(part).collect::<String>()
         );
-        assert_eq!(ask("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
+        assert_eq!(http_request("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
     }
 
     /// Waits for the conversation with this file.
@@ -243,7 +243,7 @@ async fn a_card_number_is_masked_if_its_first_half_precedes_the_checkpoint_of_a_
     while note().await < holdfast_base::limits::CHECKPOINT_EVENTS + 4 {}
     node.kill();
     node.start_again().await;
-    let send = ask("POST", &format!("{}{path}/messages", node.public())).bearer(&customer.token);
+    let send = http_request("POST", &format!("{}{path}/messages", node.public())).bearer(&customer.token);
     assert_eq!(send.json(&json!({"id": "2", "text": "1111 1111"})).send().await.good()["masked"], 1);
 }
 
@@ -273,7 +273,7 @@ async fn deleting_a_file_deletes_it_in_every_forward() {
     let mut seqs = Vec::new();
     let with_token = format!("https://shop.example/chat#token={}", customer.token);
     for (name, content) in [("a.txt", "Passport"), ("b.txt", with_token.as_str()), ("c.txt", "Receipt")] {
-        let upload = customer.ask("POST", &format!("/files?name={name}")).text(content.to_owned());
+        let upload = customer.request("POST", &format!("/files?name={name}")).text(content.to_owned());
         seqs.push(upload.send().await.good()["seq"].clone());
     }
     let files = async |session: &str| -> Vec<Value> {
@@ -286,8 +286,8 @@ async fn deleting_a_file_deletes_it_in_every_forward() {
     act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
     shop.record_in(&copy, "closed").await;
     let path = format!("/v1/sessions/{}/files/{}", customer.session, seqs[0]);
-    assert_eq!(shop.ann.ask("DELETE", &path).send().await.status, 204);
-    assert_eq!(customer.ask("DELETE", &format!("/files/{}", seqs[1])).send().await.status, 204);
+    assert_eq!(shop.ann.request("DELETE", &path).send().await.status, 204);
+    assert_eq!(customer.request("DELETE", &format!("/files/{}", seqs[1])).send().await.status, 204);
     for session in [&copy, &second] {
         let mut statuses = Vec::new();
         for seq in files(session).await {
@@ -316,7 +316,7 @@ async fn no_list_shows_a_redacted_subject_after_the_response() {
             (seq_of(|it| it["type"] == "joined"), "nick"),
             (seq_of(|it| it["type"] == "message"), "text"),
         ];
-        let list = async |limit: u32| sue.ask("GET", &format!("{path}{limit}")).send().await.text;
+        let list = async |limit: u32| sue.request("GET", &format!("{path}{limit}")).send().await.text;
         until("the entry", || async { list(10).await.contains(word).then_some(()) }).await;
         // Each limit has a shared page of its own, and this one is new.
         assert!(list(20).await.contains(word));

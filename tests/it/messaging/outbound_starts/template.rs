@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{Shop, act, decoded, post, session_of};
 use crate::admin::support::{admin, start};
 use crate::messaging::push::wait_for;
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::{Agent, Customer};
 
 const CLEO: &str = "cleo@example.org";
@@ -18,7 +18,10 @@ fn rating_token(email: &str) -> String {
 impl Shop {
     async fn rate(&self, session: &str, token: &str, mut body: Value) -> Answer {
         body["token"] = json!(token);
-        ask("POST", &format!("{}/v1/sessions/{session}/rating", self.node.public())).json(&body).send().await
+        http_request("POST", &format!("{}/v1/sessions/{session}/rating", self.node.public()))
+            .json(&body)
+            .send()
+            .await
     }
 
     fn all_sent(&self) -> Vec<String> {
@@ -42,8 +45,9 @@ async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_el
     let token = rating_token(&email);
 
     let path = format!("{}/v1/sessions/{session}", shop.node.public());
-    assert_eq!(ask("GET", &format!("{path}/events")).bearer(&token).send().await.status, 401);
-    let resumed = ask("POST", &format!("{path}/resume")).json(&json!({ "token": token })).send().await;
+    assert_eq!(http_request("GET", &format!("{path}/events")).bearer(&token).send().await.status, 401);
+    let resumed =
+        http_request("POST", &format!("{path}/resume")).json(&json!({ "token": token })).send().await;
     assert_eq!(resumed.status, 401);
     let other = shop.receive("max@example.org", "Subject: Cup", "Where is the cup").await;
     assert_eq!(shop.rate(&other, &token, json!({"score": 1})).await.code(), "wrong_session");

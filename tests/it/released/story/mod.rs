@@ -14,7 +14,7 @@ use serde_json::{Map, Value};
 
 use self::compare::{check_compatible, kind};
 use super::{mail, receiver};
-use crate::support::http::{Answer, ask};
+use crate::support::http::{Answer, http_request};
 use crate::support::node::{self, KEY, Plan};
 use crate::support::wait::{PATIENCE, until_within};
 
@@ -301,7 +301,7 @@ impl Story {
             "mail" => names["mail"].as_str().expect("a URL"),
             _ => node.ops.as_str(),
         };
-        let mut request = ask(method, &format!("{base_url}{}", fill(path, names)));
+        let mut request = http_request(method, &format!("{base_url}{}", fill(path, names)));
         if let Some(token) = names.get(&line.who) {
             request = request.bearer(token.as_str().expect("a token"));
         }
@@ -367,14 +367,14 @@ impl Responses {
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
     for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {
-        let answer = ask("GET", &format!("{}{path}", node.staff)).bearer(token).send().await;
+        let answer = http_request("GET", &format!("{}{path}", node.staff)).bearer(token).send().await;
         assert_eq!(answer.status, 200, "{path}: {}", answer.text);
     }
 }
 
 /// The time on the node's clock. A test may have set that clock back.
 async fn time_of(node: &Addresses) -> jiff::Timestamp {
-    let headers = ask("GET", &format!("{}/livez", node.ops)).headers().await;
+    let headers = http_request("GET", &format!("{}/livez", node.ops)).headers().await;
     let date = jiff::fmt::rfc2822::parse(headers["date"].to_str().expect("ASCII"));
     date.expect("an HTTP date").timestamp()
 }

@@ -42,7 +42,8 @@ const DRILL_DOWNS: [(&str, &str, &str); 6] = [
 pub async fn invalid_queries_are_explained(caller: &Agent) {
     for (route, cases) in [("/v1/statistics", &REPORTS[..]), ("/v1/statistics/conversations", &DRILL_DOWNS)] {
         for (query, parameter, explanation) in cases {
-            let answer = caller.ask("GET", &format!("{route}?{}", query.replace('…', MARCH))).send().await;
+            let answer =
+                caller.request("GET", &format!("{route}?{}", query.replace('…', MARCH))).send().await;
             assert_eq!((answer.status, answer.code().as_str()), (400, "malformed_query"), "{query}");
             let problem = answer.json();
             assert_eq!(problem["field"], *parameter, "{query}");
@@ -50,7 +51,7 @@ pub async fn invalid_queries_are_explained(caller: &Agent) {
         }
     }
     // A name that resembles no parameter is reported in a header, as on every route.
-    let headers = caller.ask("GET", &format!("/v1/statistics?{MARCH}&colour=red")).headers().await;
+    let headers = caller.request("GET", &format!("/v1/statistics?{MARCH}&colour=red")).headers().await;
     assert_eq!(headers["x-ignored-parameters"], "colour");
     assert_eq!(get(caller, &format!("/v1/statistics?{MARCH}&zone=asia/tokyo")).await["zone"], "Asia/Tokyo");
 }

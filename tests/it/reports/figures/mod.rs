@@ -81,7 +81,7 @@ async fn files_match_the_json(scene: &Scene) {
     let query = "of=queue&metrics=answered,asa,csat,dispositions";
     let json = report(&scene.supervisor, query).await;
     let path = format!("/v1/statistics?{}&{query}", around_now());
-    let csv = scene.supervisor.ask("GET", &format!("{path}&format=csv&separator=semicolon")).send().await;
+    let csv = scene.supervisor.request("GET", &format!("{path}&format=csv&separator=semicolon")).send().await;
     assert_eq!(csv.kind, "text/csv; charset=utf-8");
     let lines: Vec<Vec<&str>> = csv.text.lines().map(|line| line.split(';').collect()).collect();
     let cell = |name: &str| lines[1][lines[0].iter().position(|header| *header == name).expect(name)];
@@ -90,7 +90,8 @@ async fn files_match_the_json(scene: &Scene) {
     assert_eq!(cell("asa").parse().ok(), json["rows"][0]["metrics"]["asa"].as_f64());
     assert_eq!(cell("zone"), scene.zone);
 
-    let (status, headers, body) = scene.supervisor.ask("GET", &format!("{path}&format=parquet")).raw().await;
+    let (status, headers, body) =
+        scene.supervisor.request("GET", &format!("{path}&format=parquet")).raw().await;
     assert_eq!(status, 200);
     assert_eq!(headers["content-disposition"], "attachment; filename=\"report.parquet\"");
     assert!(body.starts_with(b"PAR1") && body.ends_with(b"PAR1"));
@@ -155,7 +156,7 @@ async fn other_units_and_roles_see_nothing(scene: &Scene) {
     for route in ["?", "/metrics?", "/conversations?metric=started&"] {
         let path = format!("/v1/statistics{route}{}", around_now());
         assert_eq!(error(&admin, &path).await, "403 not_allowed");
-        assert_eq!(stranger.ask("GET", &path).send().await.status, 401);
+        assert_eq!(stranger.request("GET", &path).send().await.status, 401);
     }
 }
 
@@ -170,7 +171,7 @@ async fn the_catalog_describes_every_figure(scene: &Scene) {
             let name = entry["name"].as_str().expect("a name");
             assert!(total[kind].get(name).is_some(), "{name}");
             let path = format!("/v1/statistics/conversations?{}&metric={name}&limit=1", around_now());
-            let status = scene.supervisor.ask("GET", &path).send().await.status;
+            let status = scene.supervisor.request("GET", &path).send().await.status;
             assert_eq!(status, if entry["drill_down"] == true { 200 } else { 400 }, "{name}");
         }
     }

@@ -75,7 +75,7 @@ async fn abandon(node: &Node, service: &str) -> String {
         get(&key, &events).await.to_string().contains("\"queued\"").then_some(())
     })
     .await;
-    customer.ask("POST", "/leave").json(&json!({"then": "close"})).send().await.good();
+    customer.request("POST", "/leave").json(&json!({"then": "close"})).send().await.good();
     customer.session
 }
 

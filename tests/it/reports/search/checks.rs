@@ -63,7 +63,7 @@ pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
         ("to", "changed_since=2026-01-01&from=2026-12-26&to=2026-01-01".to_owned()),
     ];
     for (field, query) in invalid {
-        let problem = key.ask("GET", &format!("/v1/records?{query}")).send().await.json();
+        let problem = key.request("GET", &format!("/v1/records?{query}")).send().await.json();
         assert_eq!(
             (&problem["code"], &problem["field"]),
             (&json!("malformed_query"), &json!(field)),
@@ -91,7 +91,7 @@ pub async fn roles_and_units(scene: &Scene) {
     let matches = format!("/v1/records/{cracked}/matches?q=lid");
     assert_eq!(get(ann, &matches).await["words"], json!(["lid"]));
     for stranger in [ben, &scene.key("other"), &scene.key("admin"), &scene.key("program")] {
-        assert!(matches!(stranger.ask("GET", &matches).send().await.status, 403 | 404));
+        assert!(matches!(stranger.request("GET", &matches).send().await.status, 403 | 404));
     }
 }
 
@@ -175,7 +175,7 @@ pub async fn pages_and_csv(Scene { key, cracked, loose, held, .. }: &Scene) {
     assert_eq!([&first["total"], &last["total"], &last["cursor"]], [&json!(3), &json!(3), &Value::Null]);
     assert_eq!(found(key, "q=lid&cursor=null").await.len(), 3);
 
-    let csv = key.ask("GET", "/v1/records?q=glass&format=csv").send().await.text;
+    let csv = key.request("GET", "/v1/records?q=glass&format=csv").send().await.text;
     let sessions: Vec<_> = csv.lines().filter_map(|line| line.split(',').next()).collect();
     assert_eq!(sessions, ["session", loose.as_str(), cracked.as_str()]);
 }

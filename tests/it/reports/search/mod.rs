@@ -25,7 +25,7 @@ async fn found(caller: &Agent, query: &str) -> Vec<String> {
 /// Waits until a list has this many entries and comes from a complete index.
 async fn wait_for(caller: &Agent, path: &str, count: usize) {
     until(path, || async {
-        let page = caller.ask("GET", path).send().await.json();
+        let page = caller.request("GET", path).send().await.json();
         (page["total"] == count && page["complete_from"].is_null()).then_some(())
     })
     .await;

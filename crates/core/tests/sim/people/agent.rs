@@ -9,7 +9,7 @@ use super::ClientEnv;
 use super::words::{ask, message, staff};
 
 struct Agent {
-    ground: ClientEnv,
+    env: ClientEnv,
     name: &'static str,
     queue: &'static str,
     capacity: u32,
@@ -17,12 +17,12 @@ struct Agent {
 }
 
 /// Runs one agent's successive working days.
-pub async fn live(ground: ClientEnv, (name, queue, capacity): (&'static str, &'static str, u32)) {
-    let mut agent = Agent { ground, name, queue, capacity, asked: 0 };
-    agent.ground.pause((0, 3_000)).await;
-    while !agent.ground.is_over() {
+pub async fn live(env: ClientEnv, (name, queue, capacity): (&'static str, &'static str, u32)) {
+    let mut agent = Agent { env, name, queue, capacity, asked: 0 };
+    agent.env.pause((0, 3_000)).await;
+    while !agent.env.is_over() {
         agent.day().await;
-        agent.ground.pause((1_000, 20_000)).await;
+        agent.env.pause((1_000, 20_000)).await;
     }
 }
 
@@ -31,15 +31,15 @@ impl Agent {
         let (device, queues) = (String::from("desk"), vec![self.queue.to_owned()]);
         self.act(AgentAct::SignIn { device, capacity: self.capacity, queues }).await;
         self.act(AgentAct::State { ready: true, reason: None }).await;
-        let hours = self.ground.rng.between(40, 400);
+        let hours = self.env.rng.between(40, 400);
         for _ in 0..hours {
-            if self.ground.is_over() {
+            if self.env.is_over() {
                 return;
             }
-            self.ground.pause((50, 800)).await;
+            self.env.pause((50, 800)).await;
             self.work_on_reservation().await;
         }
-        if self.ground.rng.happens(500) {
+        if self.env.rng.happens(500) {
             self.act(AgentAct::SignOut { device: "desk".into() }).await;
         }
     }
@@ -49,15 +49,15 @@ impl Agent {
         self.asked += 1;
         let agent = AgentId(self.name.into());
         let id = MessageId(format!("{}-{}", self.name, self.asked));
-        while !self.ground.is_over() {
+        while !self.env.is_over() {
             let agent = agent.clone();
             let id = id.clone();
             let act = act.clone();
-            let answer = self.ground.call(12_000, move |router| router.ask_agent(agent, id, act)).await;
+            let answer = self.env.call(12_000, move |router| router.ask_agent(agent, id, act)).await;
             match answer {
-                Some(Err(error)) if super::is_retryable(&error) => self.ground.pause((50, 300)).await,
+                Some(Err(error)) if super::is_retryable(&error) => self.env.pause((50, 300)).await,
                 Some(Ok(_) | Err(_)) => return,
-                None => self.ground.pause((50, 300)).await,
+                None => self.env.pause((50, 300)).await,
             }
         }
     }
@@ -65,18 +65,18 @@ impl Agent {
     /// Reads the agent's reservations, and works on one.
     async fn work_on_reservation(&mut self) {
         let agent = AgentId(self.name.into());
-        let Some(Ok(summary)) = self.ground.call(12_000, move |router| router.agent(agent)).await else {
+        let Some(Ok(summary)) = self.env.call(12_000, move |router| router.agent(agent)).await else {
             return;
         };
-        self.ground.oracle.capacity(self.name, self.capacity, &summary);
+        self.env.oracle.capacity(self.name, self.capacity, &summary);
         let held: Vec<(ReservationId, Held)> = summary.held.into_iter().collect();
-        let Some((reservation, held)) = self.ground.rng.pick(&held).cloned() else { return };
+        let Some((reservation, held)) = self.env.rng.pick(&held).cloned() else { return };
         match held.stage {
             Stage::Reserved => {}
-            Stage::Offered if self.ground.rng.happens(800) => {
+            Stage::Offered if self.env.rng.happens(800) => {
                 self.ask(held.session, "accept", reservation, Act::Accept { reservation }).await;
             }
-            Stage::Offered if self.ground.rng.happens(500) => {
+            Stage::Offered if self.env.rng.happens(500) => {
                 self.ask(held.session, "decline", reservation, Act::Decline { reservation }).await;
             }
             Stage::Offered => {}
@@ -86,11 +86,11 @@ impl Agent {
 
     async fn work(&mut self, session: SessionId, reservation: ReservationId) {
         let concludes = if self.queue == "slow" { 4 } else { 15 };
-        if self.ground.rng.happens(concludes) {
+        if self.env.rng.happens(concludes) {
             let act = Act::Conclude { disposition: Some("done".into()), note: None };
             self.ask(session, "conclude", reservation, act).await;
-        } else if self.ground.rng.happens(if self.queue == "slow" { 40 } else { 400 }) {
-            let audience = if self.ground.rng.happens(200) { Audience::Staff } else { Audience::All };
+        } else if self.env.rng.happens(if self.queue == "slow" { 40 } else { 400 }) {
+            let audience = if self.env.rng.happens(200) { Audience::Staff } else { Audience::All };
             self.ask(session, "say", reservation, message("at your service", audience)).await;
         }
     }
@@ -105,6 +105,6 @@ impl Agent {
         };
         let principal = staff(self.name);
         let ask = ask(&principal, (&id, None), act);
-        self.ground.retry_until_final(&principal, session, &ask).await;
+        self.env.retry_until_final(&principal, session, &ask).await;
     }
 }

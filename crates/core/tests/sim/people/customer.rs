@@ -21,7 +21,7 @@ pub struct Behavior {
 }
 
 struct Customer {
-    ground: ClientEnv,
+    env: ClientEnv,
     session: SessionId,
     /// The last seq that this customer knows.
     known: u64,
@@ -32,19 +32,19 @@ struct Customer {
 const SESSIONS: u64 = 6;
 
 /// Runs one customer, who starts a new session if the previous one ends early.
-pub async fn live(ground: ClientEnv, manner: Behavior) {
-    ground.pause((0, if manner.slow { 2_000 } else { 40_000 })).await;
+pub async fn live(env: ClientEnv, manner: Behavior) {
+    env.pause((0, if manner.slow { 2_000 } else { 40_000 })).await;
     let mut left = manner.message_count;
     for visit in 0..SESSIONS {
-        let session = super::words::session(ground.seed, manner.number + visit * 100);
-        let mut customer = Customer { ground: ground.person(), session, known: 0, said: Vec::new() };
+        let session = super::words::session(env.seed, manner.number + visit * 100);
+        let mut customer = Customer { env: env.person(), session, known: 0, said: Vec::new() };
         let service = if manner.slow { "slow" } else { "quick" };
         if !customer.asks("create", create_act(service)).await {
             return;
         }
         if !manner.slow {
-            follower::begin(&ground, super::words::customer(), session);
-            follower::begin(&ground, super::words::auditor(), session);
+            follower::begin(&env, super::words::customer(), session);
+            follower::begin(&env, super::words::auditor(), session);
         }
         left = customer.talk(manner, left).await;
         if left == 0 {
@@ -58,12 +58,12 @@ impl Customer {
     async fn talk(&mut self, manner: Behavior, left: u64) -> u64 {
         for number in 0..left {
             let rests = manner.slow && number > 0 && number % (manner.message_count / 3).max(1) == 0;
-            self.ground.pause(if rests { (50_000, 70_000) } else { (5, 500) }).await;
+            self.env.pause(if rests { (50_000, 70_000) } else { (5, 500) }).await;
             let id = format!("m{number}");
             if !self.asks(&id, message(&format!("words {number}"), Audience::All)).await {
                 return left - number;
             }
-            if self.ground.rng.happens(100) {
+            if self.env.rng.happens(100) {
                 self.send_duplicate().await;
             }
         }
@@ -72,7 +72,7 @@ impl Customer {
 
     /// Closes, leaves or disappears.
     async fn goes(&mut self) {
-        let way = self.ground.rng.below(4);
+        let way = self.env.rng.below(4);
         if way == 0 {
             self.asks("close", Act::Close).await;
         } else if way == 1 {
@@ -84,7 +84,7 @@ impl Customer {
     async fn asks(&mut self, id: &str, act: Act) -> bool {
         let after = (id != "create").then_some(self.known);
         let ask = ask(&customer(), (id, after), act);
-        match self.ground.retry_until_final(&customer(), self.session, &ask).await {
+        match self.env.retry_until_final(&customer(), self.session, &ask).await {
             Some(Ok(receipt)) => {
                 self.known = self.known.max(receipt.seq.0);
                 self.said.push((ask, receipt));
@@ -96,11 +96,11 @@ impl Customer {
 
     /// Resends an acknowledged request. Whichever node receives it must return the original result.
     async fn send_duplicate(&mut self) {
-        let Some((ask, first)) = self.ground.rng.pick(&self.said).cloned() else { return };
+        let Some((ask, first)) = self.env.rng.pick(&self.said).cloned() else { return };
         let again: Option<Result<Receipt, RequestError>> =
-            self.ground.retry_until_final(&customer(), self.session, &ask).await;
+            self.env.retry_until_final(&customer(), self.session, &ask).await;
         if let Some(again) = again {
-            self.ground.oracle.repeated((self.session, &ask.id), &first, &again);
+            self.env.oracle.repeated((self.session, &ask.id), &first, &again);
         }
     }
 }

@@ -17,13 +17,13 @@ use crate::net::Node;
 const PLACES: usize = 1_024;
 
 /// Spawns a follower.
-pub fn begin(ground: &ClientEnv, principal: Principal, session: SessionId) {
-    let follower = Follower { ground: ground.person(), principal, session, last: 0 };
-    ground.spawn(follower.live());
+pub fn begin(env: &ClientEnv, principal: Principal, session: SessionId) {
+    let follower = Follower { env: env.person(), principal, session, last: 0 };
+    env.spawn(follower.live());
 }
 
 struct Follower {
-    ground: ClientEnv,
+    env: ClientEnv,
     principal: Principal,
     session: SessionId,
     last: u64,
@@ -40,13 +40,13 @@ enum End {
 impl Follower {
     async fn live(mut self) {
         let mut before = None;
-        while !self.ground.is_over() {
-            let node = self.ground.node().await;
+        while !self.env.is_over() {
+            let node = self.env.node().await;
             if self.last > 0 && before.replace(node.name.clone()).is_some_and(|before| before != node.name) {
-                self.ground.coverage.see("a follower resumed at another node");
+                self.env.coverage.see("a follower resumed at another node");
             }
             match self.connect(&node).await {
-                End::Again => self.ground.pause((5, 200)).await,
+                End::Again => self.env.pause((5, 200)).await,
                 End::Over => return,
             }
         }
@@ -66,7 +66,7 @@ impl Follower {
             Some(Ok(_)) => self.hear(inbox).await,
             Some(Err(RequestError::Behind)) => self.page(node).await,
             Some(Err(error)) if !super::is_retryable(&error) => {
-                self.ground.oracle.unreadable(self.session, &self.principal, Seq(self.last), &error);
+                self.env.oracle.unreadable(self.session, &self.principal, Seq(self.last), &error);
                 End::Over
             }
             Some(Err(_)) | None => End::Again,
@@ -79,8 +79,8 @@ impl Follower {
 
     async fn hear(&mut self, mut inbox: mpsc::Receiver<Delivery>) -> End {
         // Connections also fail at random.
-        let breaks = self.ground.rng.between(500, 60_000);
-        let mut broken = self.ground.world.sleep(std::time::Duration::from_millis(breaks)).boxed();
+        let breaks = self.env.rng.between(500, 60_000);
+        let mut broken = self.env.world.sleep(std::time::Duration::from_millis(breaks)).boxed();
         loop {
             let delivery = match select(inbox.recv().boxed(), broken).await {
                 Either::Left((Some(delivery), rest)) => {
@@ -119,7 +119,7 @@ impl Follower {
     }
 
     fn shown(&mut self, event: &Arc<holdfast_core::session::event::Event>) {
-        self.ground.oracle.shown((self.session, &self.principal), Seq(self.last), event);
+        self.env.oracle.shown((self.session, &self.principal), Seq(self.last), event);
         self.last = self.last.max(event.seq.0);
     }
 }

@@ -16,33 +16,33 @@ const VISITS: u64 = 6;
 const ORDERS: u64 = 3;
 
 /// Runs one shopper.
-pub async fn live(ground: ClientEnv, number: u64) {
+pub async fn live(env: ClientEnv, number: u64) {
     for visit in 0..VISITS {
-        let session = words::session(ground.seed, 10_000 + number * VISITS + visit);
-        shop(&ground, session).await;
-        decline_the_rest(&ground, session).await;
+        let session = words::session(env.seed, 10_000 + number * VISITS + visit);
+        shop(&env, session).await;
+        decline_the_rest(&env, session).await;
     }
 }
 
 /// A confirmed proposal outlasts the close, and delays the record until it is decided.
-async fn decline_the_rest(ground: &ClientEnv, session: SessionId) -> Option<()> {
-    let (_, last) = read(ground, words::auditor(), session).await?;
+async fn decline_the_rest(env: &ClientEnv, session: SessionId) -> Option<()> {
+    let (_, last) = read(env, words::auditor(), session).await?;
     let proposal = last.filter(|last| matches!(last.step, ActionStep::Confirmed))?.proposal;
     let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
     let request = ask(&supervisor, ("decline", None), Act::Action(ActionCommand::Decline { proposal }));
-    ground.retry_until_final(&supervisor, session, &request).await.map(drop)
+    env.retry_until_final(&supervisor, session, &request).await.map(drop)
 }
 
 /// Reads a conversation to its end. Returns that position, and the last step of an action that the reader saw.
 async fn read(
-    ground: &ClientEnv,
+    env: &ClientEnv,
     principal: Principal,
     session: SessionId,
 ) -> Option<(Seq, Option<ActionEvent>)> {
     let (mut from, mut last) = (Seq(0), None);
-    while !ground.is_over() {
+    while !env.is_over() {
         let principal = principal.clone();
-        match ground.call(5_000, move |router| router.page(principal, session, from, 50)).await {
+        match env.call(5_000, move |router| router.page(principal, session, from, 50)).await {
             Some(Ok(page)) => {
                 for event in &page.events {
                     if let EventKind::Action(action) = &event.what {
@@ -55,35 +55,35 @@ async fn read(
                 }
             }
             Some(Err(error)) if !super::is_retryable(&error) => return None,
-            Some(Err(_)) | None => ground.pause((5, 300)).await,
+            Some(Err(_)) | None => env.pause((5, 300)).await,
         }
     }
     None
 }
 
-async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
+async fn shop(env: &ClientEnv, session: SessionId) -> Option<()> {
     let send = async |principal: Principal, id: String, act: Act| {
         let request = ask(&principal, (&id, None), act);
-        ground.retry_until_final(&principal, session, &request).await?.ok()
+        env.retry_until_final(&principal, session, &request).await?.ok()
     };
     send(customer(), "create".into(), create_act("shop")).await?;
-    super::follower::begin(ground, words::auditor(), session);
+    super::follower::begin(env, words::auditor(), session);
     for order in 1..=ORDERS {
-        let action = if ground.rng.happens(700) { "refund" } else { "credit" };
+        let action = if env.rng.happens(700) { "refund" } else { "credit" };
         let text = format!("{action} {order} {}", if order == ORDERS { 80 } else { 20 });
-        ground.pause((100, 2_000)).await;
+        env.pause((100, 2_000)).await;
         send(customer(), format!("ask{order}"), message(&text, Audience::All)).await?;
-        ground.pause((500, 3_000)).await;
-        let answer = if ground.rng.happens(850) { "Yes" } else { "No" };
-        let (seen, _) = read(ground, customer(), session).await?;
+        env.pause((500, 3_000)).await;
+        let answer = if env.rng.happens(850) { "Yes" } else { "No" };
+        let (seen, _) = read(env, customer(), session).await?;
         let id = format!("answer{order}");
         let request = ask(&customer(), (&id, Some(seen.0)), message(answer, Audience::All));
-        ground.retry_until_final(&customer(), session, &request).await?.ok()?;
-        ground.pause((500, 3_000)).await;
+        env.retry_until_final(&customer(), session, &request).await?.ok()?;
+        env.pause((500, 3_000)).await;
     }
-    if let Some(proposal) = ground.oracle.latest_proposal(session) {
+    if let Some(proposal) = env.oracle.latest_proposal(session) {
         let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
-        let is_approved = ground.rng.happens(800);
+        let is_approved = env.rng.happens(800);
         let command = if is_approved {
             ActionCommand::Approve { proposal }
         } else {
@@ -91,6 +91,6 @@ async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
         };
         send(supervisor, "decision".into(), Act::Action(command)).await;
     }
-    ground.pause((0, 2_000)).await;
+    env.pause((0, 2_000)).await;
     send(customer(), "close".into(), Act::Close).await.map(drop)
 }

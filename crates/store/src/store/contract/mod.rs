@@ -24,7 +24,7 @@ mod tests;
 
 /// One run of the checks, isolated from other runs on the same store.
 #[derive(Clone)]
-pub struct Ground {
+pub struct Fixture {
     pub rows: Arc<dyn Rows>,
     /// The number of this run on this store.
     pub run: u32,
@@ -34,7 +34,7 @@ pub struct Ground {
 
 /// One check's fixture, with its own journal ids, shard and generations.
 #[derive(Clone)]
-pub struct Corner {
+pub struct Case {
     pub rows: Arc<dyn Rows>,
     pub shard: u16,
     /// The first of the eight generations that the check may use.
@@ -43,43 +43,43 @@ pub struct Corner {
 }
 
 /// Runs all checks in sequence.
-pub async fn all(ground: &Ground) {
-    takeovers::first_claim(&ground.corner(0)).await;
-    takeovers::adopts(&ground.corner(1)).await;
-    takeovers::ghost(&ground.corner(2)).await;
-    takeovers::torn_take(&ground.corner(3)).await;
-    takeovers::torn_decision(&ground.corner(4)).await;
-    takeovers::one_take_per_epoch(&ground.corner(5)).await;
-    takeovers::fence_checks(&ground.corner(6)).await;
-    takeovers::generations(&ground.corner(7)).await;
-    takeovers::checkpoints(&ground.corner(8)).await;
-    lists::late_delete(&ground.corner(9)).await;
-    lists::wake_and_sleep(&ground.corner(10)).await;
-    lists::wake_up_marks(&ground.corner(11)).await;
-    lists::many_ends(&ground.corner(12), ground.full).await;
-    death::record_then_nothing(&ground.corner(13)).await;
-    death::half_deleted(&ground.corner(14)).await;
-    death::erased(&ground.corner(19)).await;
-    death::rewritten_part(&ground.corner(30)).await;
-    sizes::across_segments(&ground.corner(15)).await;
-    sizes::big_events(&ground.corner(16)).await;
-    sizes::long_journal(&ground.corner(17), ground.full).await;
-    sizes::large_journal(&ground.corner(18), if ground.full { 1 << 30 } else { 20 << 20 }).await;
+pub async fn all(fixture: &Fixture) {
+    takeovers::first_claim(&fixture.case(0)).await;
+    takeovers::adopts(&fixture.case(1)).await;
+    takeovers::ghost(&fixture.case(2)).await;
+    takeovers::torn_take(&fixture.case(3)).await;
+    takeovers::torn_decision(&fixture.case(4)).await;
+    takeovers::one_take_per_epoch(&fixture.case(5)).await;
+    takeovers::fence_checks(&fixture.case(6)).await;
+    takeovers::generations(&fixture.case(7)).await;
+    takeovers::checkpoints(&fixture.case(8)).await;
+    lists::late_delete(&fixture.case(9)).await;
+    lists::wake_and_sleep(&fixture.case(10)).await;
+    lists::wake_up_marks(&fixture.case(11)).await;
+    lists::many_ends(&fixture.case(12), fixture.full).await;
+    death::record_then_nothing(&fixture.case(13)).await;
+    death::half_deleted(&fixture.case(14)).await;
+    death::erased(&fixture.case(19)).await;
+    death::rewritten_part(&fixture.case(30)).await;
+    sizes::across_segments(&fixture.case(15)).await;
+    sizes::big_events(&fixture.case(16)).await;
+    sizes::long_journal(&fixture.case(17), fixture.full).await;
+    sizes::large_journal(&fixture.case(18), if fixture.full { 1 << 30 } else { 20 << 20 }).await;
 }
 
-impl std::fmt::Debug for Ground {
+impl std::fmt::Debug for Fixture {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Ground").field("run", &self.run).finish_non_exhaustive()
+        f.debug_struct("Fixture").field("run", &self.run).finish_non_exhaustive()
     }
 }
 
-impl std::fmt::Debug for Corner {
+impl std::fmt::Debug for Case {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Corner").field("generation", &self.generation).finish_non_exhaustive()
+        f.debug_struct("Case").field("generation", &self.generation).finish_non_exhaustive()
     }
 }
 
-impl Ground {
+impl Fixture {
     /// Reserves a run number in the store.
     ///
     /// # Panics
@@ -102,9 +102,9 @@ impl Ground {
 
     /// The fixture of the check with this number.
     #[must_use]
-    pub fn corner(&self, check: u16) -> Corner {
+    pub fn case(&self, check: u16) -> Case {
         let at = self.run * 32 + u32::from(check);
-        Corner {
+        Case {
             rows: self.rows.clone(),
             shard: u16::try_from(at % 0x1_0000).expect("a value below 65,536 fits in a u16"),
             generation: 1 + (at * 8) % 0xf_0000,
@@ -113,7 +113,7 @@ impl Ground {
     }
 }
 
-impl Corner {
+impl Case {
     /// A session id that is unique to this fixture.
     #[must_use]
     pub fn session(&self, number: u64) -> JournalId {

@@ -3,40 +3,40 @@
 use holdfast_base::types::{JournalId, Seq};
 
 use super::owner::{Opened, Owner, land};
-use super::{Answered as _, Corner};
+use super::{Answered as _, Case};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::keys::SEGMENT;
 use crate::store::reading;
 
 /// Takeovers just before, at and after a segment boundary, with and without a checkpoint.
-pub async fn across_segments(corner: &Corner) {
+pub async fn across_segments(case: &Case) {
     let borders = [SEGMENT - 2, SEGMENT - 1, SEGMENT, SEGMENT + 1, 2 * SEGMENT + 1];
     for (base, last) in (0_u32..).step_by(4).zip(borders) {
-        let id = corner.session(last);
-        let mut owner = corner.owner(base + 1);
+        let id = case.session(last);
+        let mut owner = case.owner(base + 1);
         owner.open(&id).await.answered();
         fill(&mut owner, &id, last / 2).await;
-        let (mut owner, _) = corner.after(&owner, base + 2, &id).await;
+        let (mut owner, _) = case.after(&owner, base + 2, &id).await;
         fill(&mut owner, &id, last).await;
-        let (mut next, opened) = corner.after(&owner, base + 3, &id).await;
+        let (mut next, opened) = case.after(&owner, base + 3, &id).await;
         assert_eq!(opened, Opened::Journal(Seq(last)));
         let texts: Vec<_> = (1..=last).map(text).collect();
         assert!(next.known(&id) == texts, "without a checkpoint, all events should be read");
         next.take(&id);
         next.store(&id).await;
         assert_eq!(next.check_fence().await, Ok(true));
-        assert!(land(&*corner.rows, vec![next.checkpoint(&id)]).await);
+        assert!(land(&*case.rows, vec![next.checkpoint(&id)]).await);
         assert_eq!(next.say(&id, &[&text(last + 1)]).await, Ok(true));
-        let (last_owner, opened) = corner.after(&next, base + 4, &id).await;
+        let (last_owner, opened) = case.after(&next, base + 4, &id).await;
         assert_eq!(opened, Opened::Journal(Seq(last + 1)));
         assert_eq!((last_owner.opened_from(&id), last_owner.rows_read(&id)), (Some(Seq(last)), 1));
     }
 }
 
 /// Events of 1 MiB each, which take several pages to read.
-pub async fn big_events(corner: &Corner) {
-    let id = corner.session(1);
-    let mut owner = corner.owner(1);
+pub async fn big_events(case: &Case) {
+    let id = case.session(1);
+    let mut owner = case.owner(1);
     owner.open(&id).await.answered();
     for n in 0..6_u8 {
         let body: Vec<u8> = (0..1 << 20)
@@ -44,7 +44,7 @@ pub async fn big_events(corner: &Corner) {
             .collect();
         assert_eq!(owner.say(&id, &[&body]).await, Ok(true));
     }
-    let (mut next, opened) = corner.after(&owner, 2, &id).await;
+    let (mut next, opened) = case.after(&owner, 2, &id).await;
     assert_eq!(opened, Opened::Journal(Seq(6)));
     assert!(next.known(&id) == owner.published(&id), "the successor adopts every event unchanged");
     next.take(&id);
@@ -57,20 +57,20 @@ pub async fn big_events(corner: &Corner) {
 }
 
 /// A long journal is opened from its checkpoint, and read back page by page.
-pub async fn long_journal(corner: &Corner, full: bool) {
+pub async fn long_journal(case: &Case, full: bool) {
     let last = if full { 100_000 } else { 5_000 };
-    let id = corner.session(1);
-    let mut owner = corner.owner(1);
+    let id = case.session(1);
+    let mut owner = case.owner(1);
     owner.open(&id).await.answered();
     fill(&mut owner, &id, last - 100).await;
-    assert!(land(&*corner.rows, vec![owner.checkpoint(&id)]).await);
+    assert!(land(&*case.rows, vec![owner.checkpoint(&id)]).await);
     fill(&mut owner, &id, last).await;
-    let (next, opened) = corner.after(&owner, 2, &id).await;
+    let (next, opened) = case.after(&owner, 2, &id).await;
     assert_eq!((opened, next.rows_read(&id)), (Opened::Journal(Seq(last)), 100));
     let chain: Chain = vec![(owner.epoch(), Seq(last))];
     let mut at = Seq(0);
     while at < Seq(last) {
-        let page = reading::rows(&*corner.rows, &id, &chain, (at, Seq(last)), 500).await.answered();
+        let page = reading::rows(&*case.rows, &id, &chain, (at, Seq(last)), 500).await.answered();
         for (seq, stored) in page {
             assert_eq!((seq, &stored.body[..]), (at.next(), &text(seq.0)[..]), "wrong or missing event");
             at = seq;
@@ -80,11 +80,11 @@ pub async fn long_journal(corner: &Corner, full: bool) {
 
 /// Writes a journal of `bytes` in events of 32 KiB, takes it over from its checkpoint, reads it back and
 /// archives it.
-pub async fn large_journal(corner: &Corner, bytes: u64) {
+pub async fn large_journal(case: &Case, bytes: u64) {
     const EVENT: usize = 32 * 1024;
-    let id = corner.session(1);
+    let id = case.session(1);
     let last = bytes.div_ceil(EVENT as u64);
-    let mut owner = corner.owner(1);
+    let mut owner = case.owner(1);
     owner.open(&id).await.answered();
     let body = |seq: u64| [&seq.to_be_bytes()[..], &vec![b'x'; EVENT - 8]].concat();
     while owner.last_seq(&id).0 < last {
@@ -94,8 +94,8 @@ pub async fn large_journal(corner: &Corner, bytes: u64) {
         assert_eq!(owner.say(&id, &bodies).await, Ok(true));
         owner.forget_published(&id);
     }
-    assert!(land(&*corner.rows, vec![owner.checkpoint(&id)]).await);
-    let (mut next, opened) = corner.after(&owner, 2, &id).await;
+    assert!(land(&*case.rows, vec![owner.checkpoint(&id)]).await);
+    let (mut next, opened) = case.after(&owner, 2, &id).await;
     assert_eq!((opened, next.rows_read(&id)), (Opened::Journal(Seq(last)), 0));
     next.take(&id);
     next.store(&id).await;

@@ -5,44 +5,44 @@ use std::sync::Arc;
 use holdfast_base::types::{Seq, Time};
 
 use super::owner::{Opened, What};
-use super::{Corner, Ground, all, bodies};
+use super::{Case, Fixture, all, bodies};
 use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
 
-async fn ground() -> Ground {
+async fn fixture() -> Fixture {
     let options =
         Options { reserve_bytes: 0, cache_bytes: 16 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
     let store = open_at(Box::new(Disk::new()), options).unwrap();
-    Ground::on(store, false).await
+    Fixture::on(store, false).await
 }
 
 #[tokio::test]
 async fn the_embedded_store_passes_the_journal_contract() {
-    all(&ground().await).await;
+    all(&fixture().await).await;
 }
 
 #[tokio::test]
 async fn runs_on_the_same_store_are_isolated() {
-    let first = ground().await;
-    let second = Ground::on(first.rows.clone(), false).await;
+    let first = fixture().await;
+    let second = Fixture::on(first.rows.clone(), false).await;
     assert_eq!((first.run, second.run), (1, 2));
-    for ground in [first, second] {
-        super::lists::late_delete(&ground.corner(9)).await;
-        super::takeovers::first_claim(&ground.corner(0)).await;
+    for fixture in [first, second] {
+        super::lists::late_delete(&fixture.case(9)).await;
+        super::takeovers::first_claim(&fixture.case(0)).await;
     }
 }
 
-async fn corner() -> Corner {
-    ground().await.corner(20)
+async fn case() -> Case {
+    fixture().await.case(20)
 }
 
 #[tokio::test]
 async fn without_fences_an_acknowledged_event_is_lost() {
-    let corner = corner().await;
+    let case = case().await;
     for (rule, numbers) in [(true, [1, 2, 3]), (false, [11, 12, 13])] {
-        let id = corner.session(u64::from(rule));
+        let id = case.session(u64::from(rule));
         let [mut first, mut second, mut third] =
-            numbers.map(|number| corner.owner(number).with(|rules| rules.fence_first = rule));
+            numbers.map(|number| case.owner(number).with(|rules| rules.fence_first = rule));
         first.open(&id).await.unwrap();
         assert_eq!(first.say(&id, &[b"a"]).await, Ok(true));
         first.append(&id, &[b"b"]);
@@ -62,37 +62,37 @@ async fn without_fences_an_acknowledged_event_is_lost() {
 
 #[tokio::test]
 async fn without_a_fence_check_an_acknowledged_event_is_lost() {
-    let corner = corner().await;
-    let id = corner.session(1);
-    let mut first = corner.owner(1).with(|rules| rules.check_fence_before_ack = false);
+    let case = case().await;
+    let id = case.session(1);
+    let mut first = case.owner(1).with(|rules| rules.check_fence_before_ack = false);
     first.open(&id).await.unwrap();
     first.say(&id, &[b"a"]).await.unwrap();
-    let (mut second, _) = corner.after(&first, 2, &id).await;
+    let (mut second, _) = case.after(&first, 2, &id).await;
     second.say(&id, &[b"c"]).await.unwrap();
     first.say(&id, &[b"b"]).await.unwrap();
-    let (third, _) = corner.after(&second, 3, &id).await;
+    let (third, _) = case.after(&second, 3, &id).await;
     assert_eq!(first.published(&id), bodies(&["a", "b"]));
     assert_eq!(third.known(&id), bodies(&["a", "c"]), "b was published and then lost");
 }
 
 #[tokio::test]
 async fn without_waiting_for_the_claim_an_acknowledged_event_is_lost() {
-    let corner = corner().await;
-    let id = corner.session(1);
-    let mut first = corner.owner(1);
+    let case = case().await;
+    let id = case.session(1);
+    let mut first = case.owner(1);
     first.open(&id).await.unwrap();
     first.say(&id, &[b"a"]).await.unwrap();
     // The second owner reads before b arrives, and its epoch start is delayed (trace F3).
     first.append(&id, &[b"b"]);
-    let (mut second, _) = corner.after(&first, 2, &id).await;
+    let (mut second, _) = case.after(&first, 2, &id).await;
     second.take(&id);
     first.store(&id).await;
-    let mut third = corner.owner(3).with(|rules| rules.take_before_ack = false);
+    let mut third = case.owner(3).with(|rules| rules.take_before_ack = false);
     third.fence(second.incarnation()).await.unwrap();
     third.open(&id).await.unwrap();
     assert_eq!(third.published(&id), bodies(&["a", "b"]), "b is published without a claim");
     second.send(&id, |what| matches!(what, What::EpochStart)).await;
-    let (fourth, opened) = corner.after(&third, 4, &id).await;
+    let (fourth, opened) = case.after(&third, 4, &id).await;
     assert_eq!(
         (opened, fourth.known(&id)),
         (Opened::Journal(Seq(1)), bodies(&["a"])),
@@ -102,26 +102,26 @@ async fn without_waiting_for_the_claim_an_acknowledged_event_is_lost() {
 
 #[tokio::test]
 async fn without_waiting_for_the_active_row_an_acknowledged_session_is_not_listed() {
-    let corner = corner().await;
-    let id = corner.session(1);
-    let mut first = corner.owner(1).with(|rules| rules.active_row_before_ack = false);
+    let case = case().await;
+    let id = case.session(1);
+    let mut first = case.owner(1).with(|rules| rules.active_row_before_ack = false);
     first.open(&id).await.unwrap();
     first.append(&id, &[b"a"]);
     first.send(&id, |what| !matches!(what, What::Active(_))).await;
     assert_eq!(first.check_fence().await, Ok(true));
     assert_eq!(first.published(&id), bodies(&["a"]));
-    let (mut second, _) = corner.after(&first, 2, &id).await;
+    let (mut second, _) = case.after(&first, 2, &id).await;
     assert_eq!(second.list().await, Ok(vec![]));
 }
 
 #[tokio::test]
 async fn without_reading_the_record_last_an_archived_session_restarts() {
-    let corner = corner().await;
-    let id = corner.session(1);
-    let mut first = corner.owner(1);
+    let case = case().await;
+    let id = case.session(1);
+    let mut first = case.owner(1);
     first.open(&id).await.unwrap();
     first.say(&id, &[b"a"]).await.unwrap();
-    let mut second = corner.owner(2).with(|rules| rules.record_last = false);
+    let mut second = case.owner(2).with(|rules| rules.record_last = false);
     second.fence(first.incarnation()).await.unwrap();
     let early = second.read_record(&id).await.unwrap();
     let proof = first.record(&id).await.unwrap();
@@ -140,13 +140,13 @@ async fn without_reading_the_record_last_an_archived_session_restarts() {
 
 #[tokio::test]
 async fn without_a_fence_check_before_unlisting_a_dormant_session_is_missed() {
-    let corner = corner().await;
+    let case = case().await;
     for rule in [true, false] {
-        let id = corner.session(u64::from(rule));
-        let mut first = corner.owner(1 + u32::from(rule)).with(|rules| rules.delete_after_fence_check = rule);
+        let id = case.session(u64::from(rule));
+        let mut first = case.owner(1 + u32::from(rule)).with(|rules| rules.delete_after_fence_check = rule);
         first.open(&id).await.unwrap();
         first.say(&id, &[b"a"]).await.unwrap();
-        let mut second = corner.owner(10 + u32::from(rule));
+        let mut second = case.owner(10 + u32::from(rule));
         second.fence(first.incarnation()).await.unwrap();
         // The evicted owner makes the session dormant between its successor's reads of the two lists.
         let due = second.due(Time(u64::MAX)).await.unwrap();

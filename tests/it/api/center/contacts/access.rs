@@ -32,7 +32,7 @@ fn writes(contact: &str, other: &str) -> Vec<Route> {
 /// Sends each request, and expects the error code, or success if it is empty.
 async fn expect(caller: &Agent, routes: &[Route], (query, version): (&str, &str), code: &str) {
     for (method, path, body) in routes {
-        let request = caller.ask(method, &format!("{path}{query}")).header("if-match", version);
+        let request = caller.request(method, &format!("{path}{query}")).header("if-match", version);
         let answer = if body.is_null() { request } else { request.json(body) }.send().await;
         assert_eq!(answer.code(), code, "{method} {path}{query}: {}", answer.text);
         assert_eq!(answer.status < 300, code.is_empty(), "{method} {path}{query}");
@@ -76,7 +76,7 @@ async fn each_route_checks_the_role_and_the_unit() {
     expect(&audit, &of_session, plain, "no_session").await;
     let transcript = format!("/v1/records/{}/transcript", chat.session);
     get(&audit, &transcript).await;
-    assert_eq!(other.ask("GET", &transcript).send().await.code(), "no_session");
+    assert_eq!(other.request("GET", &transcript).send().await.code(), "no_session");
 
     let ann = Agent::sign_in(&node, "ann").await;
     expect(&ann, &[&reads[..], &writes, &general[..1]].concat(), plain, "not_allowed").await;
@@ -109,7 +109,7 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
     ann.accept(&mut socket, &chat.session).await;
 
     let query = format!("?through={}", chat.session);
-    let version = ann.ask("GET", &format!("/v1/contacts/{contact}{query}")).send().await.tag;
+    let version = ann.request("GET", &format!("/v1/contacts/{contact}{query}")).send().await.tag;
     let through = (query.as_str(), version.as_str());
     expect(&ann, &[reads(&contact), writes(&contact, &duplicate)].concat(), through, "").await;
     expect(&ann, &[reads(&stranger), writes(&stranger, &duplicate)].concat(), through, "not_allowed").await;
@@ -117,9 +117,10 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
     get(&ann, &format!("/v1/records/{}/transcript{query}", earlier.session)).await;
     let records = get(&ann, &format!("/v1/records{query}&contact_id={contact}")).await;
     assert_eq!(column(&records["records"], "/session"), [earlier.session.as_str()]);
-    let foreign = ann.ask("GET", &format!("/v1/records{query}&contact_id={stranger}")).send().await;
+    let foreign = ann.request("GET", &format!("/v1/records{query}&contact_id={stranger}")).send().await;
     assert_eq!(foreign.code(), "not_allowed");
-    let delete = ann.ask("DELETE", &format!("{notes}/{}{query}", note.as_str().expect("an id"))).send().await;
+    let delete =
+        ann.request("DELETE", &format!("{notes}/{}{query}", note.as_str().expect("an id"))).send().await;
     assert_eq!(delete.code(), "not_allowed");
 
     let identify = format!("/v1/sessions/{}/identify", chat.session);
@@ -141,7 +142,7 @@ async fn a_shared_contact_shows_each_unit_only_its_own_history_and_notes() {
     assert_eq!(contact_of(&other, &theirs.session).await, contact);
     let notes = format!("/v1/contacts/{contact}/notes");
     let note = post(&other, &notes, json!({"text": "Theirs"})).await.good()["note_id"].clone();
-    staff.ask("DELETE", &format!("{notes}/{}", note.as_str().expect("an id"))).send().await;
+    staff.request("DELETE", &format!("{notes}/{}", note.as_str().expect("an id"))).send().await;
     assert_eq!(get(&staff, &notes).await["notes"], json!([]));
     assert_eq!(column(&get(&other, &notes).await["notes"], "/text"), ["Theirs"]);
     expect_history(&staff, &contact, &[&ours.session]).await;

@@ -9,7 +9,7 @@ use crate::support::http::Answer;
 const CARD: &str = "4111 1111 1111 1111";
 
 async fn patch(caller: &Agent, path: &str, version: &str, body: Value) -> Answer {
-    caller.ask("PATCH", path).header("if-match", version).json(&body).send().await
+    caller.request("PATCH", path).header("if-match", version).json(&body).send().await
 }
 
 #[tokio::test]
@@ -18,17 +18,17 @@ async fn an_edit_needs_the_current_version_and_can_be_retried() {
     let contact = create(&staff, "cleo@example.com", json!({"name": "Cleo Park", "plan": "basic"})).await;
     assert_eq!(create(&staff, " CLEO@example.com", json!({})).await, contact);
     let path = format!("/v1/contacts/{contact}");
-    let version = staff.ask("GET", &path).send().await.tag;
+    let version = staff.request("GET", &path).send().await.tag;
     let edit = json!({"id": "e1", "set": {"card": CARD}, "remove": ["plan"], "add_tags": ["vip"],
         "add_identifiers": [{"kind": "phone", "value": "030 901820"}], "remove_identifiers": email("cleo@example.com")});
-    assert_eq!(staff.ask("PATCH", &path).json(&edit).send().await.code(), "if_match");
+    assert_eq!(staff.request("PATCH", &path).json(&edit).send().await.code(), "if_match");
     for _ in 0..2 {
         patch(&staff, &path, &version, edit.clone()).await.good();
     }
     let stale = patch(&staff, &path, &version, json!({"id": "e2", "set": {"plan": "gold"}})).await;
     assert_eq!((stale.status, stale.code().as_str()), (412, "version_conflict"));
 
-    let before = staff.ask("GET", &path).send().await;
+    let before = staff.request("GET", &path).send().await;
     let profile = before.good();
     assert_eq!(profile["version"].to_string(), before.tag);
     assert_eq!(column(&profile["identifiers"], "/value"), ["+4930901820"]);
@@ -48,8 +48,8 @@ async fn an_edit_needs_the_current_version_and_can_be_retried() {
         assert_eq!(patch(&staff, &path, &before.tag, body.clone()).await.code(), code, "{body}");
     }
     assert_eq!(get(&staff, &path).await, profile);
-    assert_eq!(staff.ask("GET", "/v1/contacts").send().await.code(), "malformed_query");
-    assert_eq!(staff.ask("GET", "/v1/contacts/nobody").send().await.code(), "no_contact");
+    assert_eq!(staff.request("GET", "/v1/contacts").send().await.code(), "malformed_query");
+    assert_eq!(staff.request("GET", "/v1/contacts/nobody").send().await.code(), "no_contact");
 }
 
 #[tokio::test]
@@ -148,7 +148,7 @@ async fn notes_and_items_are_masked_and_stored_once() {
     assert_eq!(post(&staff, &notes, json!({"text": "x".repeat(4_097)})).await.code(), "too_large");
     let note = format!("{notes}/{}", column(&stored["notes"], "/note_id")[0]);
     for _ in 0..2 {
-        assert_eq!(staff.ask("DELETE", &note).send().await.status, 204);
+        assert_eq!(staff.request("DELETE", &note).send().await.status, 204);
     }
     assert_eq!(get(&staff, &notes).await["notes"], json!([]));
 

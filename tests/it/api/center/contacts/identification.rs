@@ -34,7 +34,7 @@ async fn a_returning_customer_has_one_history_across_services_and_in_records() {
     let page = get(&staff, &history).await;
     let next = get(&staff, &format!("{history}&cursor={}", page["cursor"].as_str().expect("more"))).await;
     assert_eq!(column(&next["entries"], "/record/session"), [first.session.as_str()]);
-    assert_eq!(staff.ask("GET", &format!("{history}&cursor=x")).send().await.code(), "malformed_query");
+    assert_eq!(staff.request("GET", &format!("{history}&cursor=x")).send().await.code(), "malformed_query");
 
     let profile = get(&staff, &format!("/v1/contacts/{contact}")).await;
     assert_eq!(profile["conversation_attributes"]["name"], "Cleo Park");
@@ -45,10 +45,10 @@ async fn a_returning_customer_has_one_history_across_services_and_in_records() {
     let records = get(&staff, &format!("/v1/records?contact_id={contact}&service=support")).await;
     assert_eq!(column(&records["records"], "/session"), [first.session.as_str()]);
     assert_eq!(get(&staff, &format!("/v1/records/{}", first.session)).await["contact_id"], contact);
-    let csv = staff.ask("GET", &format!("/v1/records?contact_id={contact}&format=csv")).send().await.text;
+    let csv = staff.request("GET", &format!("/v1/records?contact_id={contact}&format=csv")).send().await.text;
     assert!(csv.contains(",messages,identity,contact,contact_id"), "{csv}");
     assert_eq!(csv.matches(&contact).count(), 2, "{csv}");
-    assert_eq!(staff.ask("GET", "/v1/records?contact_id=x").send().await.code(), "malformed_query");
+    assert_eq!(staff.request("GET", "/v1/records?contact_id=x").send().await.code(), "malformed_query");
 }
 
 #[tokio::test]
@@ -89,7 +89,7 @@ async fn a_flow_knows_a_verified_customer_and_reveals_nothing_for_a_typed_identi
     let stranger = customer(&node, "portal", address).await;
     assert_eq!(contact_of(&staff, &stranger.session).await, contact);
     assert_eq!(greeting(&stranger).await, "id= agent= tags=");
-    let seen = format!("{:?} {}", stranger.events().await, stranger.ask("GET", "").send().await.text);
+    let seen = format!("{:?} {}", stranger.events().await, stranger.request("GET", "").send().await.text);
     assert!(!seen.contains(&contact) && !seen.contains("identified"), "{seen}");
     let head = get(&staff, &format!("/v1/sessions/{}", stranger.session)).await["head"].clone();
     assert_eq!(head["contact_verified"], false);
@@ -102,7 +102,7 @@ async fn an_identifier_that_arrives_as_userdata_links_the_conversation() {
     let contact = contact_of(&staff, &known.session).await;
     let late = customer(&node, "support", json!({"email": "not an address"})).await;
     let body = json!({"set": {"customer.email": "cleo@example.com"}});
-    late.ask("POST", "/data").json(&body).send().await.good();
+    late.request("POST", "/data").json(&body).send().await.good();
     assert_eq!(contact_of(&staff, &late.session).await, contact);
 }
 
@@ -153,7 +153,7 @@ async fn the_csv_has_the_address_that_a_flow_asked_for_until_it_is_redacted() {
     let node = Plan::new().center(&(super::center() + flow)).start().await;
     let staff = Agent::with_token(&node, KEY);
     let is_listed = async || {
-        let csv = staff.ask("GET", "/v1/records?format=csv").send().await.text;
+        let csv = staff.request("GET", "/v1/records?format=csv").send().await.text;
         csv.contains(r#"""email"":""cleo@example.com"""#)
     };
     // The second conversation is linked before the answer, and is redacted while it is open.

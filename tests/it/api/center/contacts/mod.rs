@@ -103,11 +103,11 @@ async fn customer(node: &Node, service: &str, attributes: Value) -> Customer {
 }
 
 async fn get(caller: &Agent, path: &str) -> Value {
-    caller.ask("GET", path).send().await.good()
+    caller.request("GET", path).send().await.good()
 }
 
 async fn post(caller: &Agent, path: &str, body: Value) -> Answer {
-    caller.ask("POST", path).json(&body).send().await
+    caller.request("POST", path).json(&body).send().await
 }
 
 /// Waits until a conversation is linked, and returns its contact's id.
@@ -148,7 +148,7 @@ fn column(list: &Value, pointer: &str) -> Vec<String> {
 /// Waits until a contact's history lists exactly these conversations.
 async fn expect_history(staff: &Agent, contact: &str, sessions: &[&str]) {
     until("the contact's history", || async {
-        let history = staff.ask("GET", &format!("/v1/contacts/{contact}/history")).send().await;
+        let history = staff.request("GET", &format!("/v1/contacts/{contact}/history")).send().await;
         (history.status == 200 && column(&history.json()["entries"], "/record/session") == sessions)
             .then_some(())
     })

@@ -6,7 +6,7 @@ use super::{
     ADMIN_KEY, AUDIT_KEY, OTHER_KEY, center, column, contact_of, create, customer, email, expect_history,
     finish, get, post, start,
 };
-use crate::support::http::ask;
+use crate::support::http::http_request;
 use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Node, Socket};
@@ -15,7 +15,7 @@ use crate::support::{Agent, Node, Socket};
 const HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 
 async fn code(caller: &Agent, path: &str) -> String {
-    caller.ask("GET", path).send().await.code()
+    caller.request("GET", path).send().await.code()
 }
 
 async fn listed(caller: &Agent, query: &str) -> Vec<String> {
@@ -122,7 +122,7 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
         let (ann, earlier, _socket) = held(&node, attributes.clone()).await;
         let path = format!("/v1/contacts/{}", contact_of(&staff, &earlier).await);
         staff
-            .ask("PATCH", &path)
+            .request("PATCH", &path)
             .header("if-match", "1")
             .json(&json!({"add_tags": ["vip"]}))
             .send()
@@ -235,7 +235,10 @@ async fn an_agent_sees_no_attributes_of_a_duplicate() {
 async fn an_unknown_sign_in_name_is_not_logged() {
     let node = Node::start().await;
     let body = json!({"agent": "my-secret-password", "password": "x"});
-    assert_eq!(ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.status, 401);
+    assert_eq!(
+        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.status,
+        401
+    );
     let find = || node.log().lines().find(|line| line.contains("sign_in")).map(str::to_owned);
     let line = until("the audit line", || std::future::ready(find())).await;
     assert!(line.contains("anonymous") && !node.log().contains("my-secret-password"), "{line}");
@@ -250,7 +253,7 @@ async fn every_read_of_a_conversation_is_audited() {
     let mut sessions = Vec::new();
     for route in of_session.iter().chain(&others) {
         let session = customer(&node, "support", json!({})).await.session;
-        staff.ask("GET", &format!("/v1/{}", route.replace("ID", &session))).send().await;
+        staff.request("GET", &format!("/v1/{}", route.replace("ID", &session))).send().await;
         sessions.push(session);
     }
     // Entries are stored in order, so this one is the last.

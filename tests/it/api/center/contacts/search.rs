@@ -37,7 +37,7 @@ async fn chat(node: &Node, staff: &Agent, address: &str, text: &str) -> String {
     contact_of(staff, &customer.session).await;
     finish(staff, &customer, None).await;
     until("the index", || async {
-        let page = staff.ask("GET", &with_query("/v1/records", text)).send().await;
+        let page = staff.request("GET", &with_query("/v1/records", text)).send().await;
         page.text.contains(&customer.session).then_some(())
     })
     .await;
@@ -136,7 +136,7 @@ async fn the_history_follows_merges_links_and_erasures() {
 
     let body = json!({"contact_id": roth, "reference": "case-1", "confirmed_count": 1});
     staff
-        .ask("POST", "/v1/admin/erasures")
+        .request("POST", "/v1/admin/erasures")
         .header("idempotency-key", &session)
         .json(&body)
         .send()

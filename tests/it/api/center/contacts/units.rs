@@ -40,7 +40,7 @@ fn supervisors(node: &Node) -> [Agent; 3] {
 async fn patch(caller: &Agent, contact: &str, body: Value) -> String {
     let path = format!("/v1/contacts/{contact}");
     let version = get(caller, &path).await["version"].to_string();
-    caller.ask("PATCH", &path).header("if-match", &version).json(&body).send().await.code()
+    caller.request("PATCH", &path).header("if-match", &version).json(&body).send().await.code()
 }
 
 fn token(mut claims: Value) -> String {
@@ -73,7 +73,10 @@ async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored
             let ours = contact_of(&staff, &customer(&node, "support", typed.clone()).await.session).await;
             assert_eq!(patch(&staff, &ours, edit).await, "");
             let theirs = contact_of(&other, &customer(&node, "other", typed.clone()).await.session).await;
-            assert_eq!(other.ask("GET", &format!("/v1/contacts/{ours}")).send().await.code(), "no_contact");
+            assert_eq!(
+                other.request("GET", &format!("/v1/contacts/{ours}")).send().await.code(),
+                "no_contact"
+            );
             for (caller, service, contact) in [(&staff, "support", ours), (&other, "other", theirs)] {
                 assert_eq!(
                     contact_of(caller, &customer(&node, service, typed.clone()).await.session).await,
@@ -148,7 +151,7 @@ async fn a_link_does_not_let_a_unit_change_a_contact_that_it_only_reads() {
     assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
 
     finish(&audit, &chat, None).await;
-    let reopened = chat.ask("POST", "/reopen").send().await.good();
+    let reopened = chat.request("POST", "/reopen").send().await.good();
     expect_history(&audit, &contact, &[reopened["session"].as_str().expect("an id"), &chat.session]).await;
     assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
     assert_eq!(get(&staff, &path).await, before);

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use futures_util::future::join_all;
 
-use super::{Ground, put, row};
+use super::{Fixture, put, row};
 use crate::store::rows::Table;
 
 /// Rows per writer.
@@ -13,13 +13,13 @@ const WRITERS: u16 = 100;
 const READ: [u16; 7] = [0, 1, 7, 63, 64, 65, 300];
 
 /// A read that begins after a write's success finds the row.
-pub async fn read_your_writes(ground: &Ground) {
-    let partition = ground.partition("own");
+pub async fn read_your_writes(fixture: &Fixture) {
+    let partition = fixture.partition("own");
     for i in 0..50_u16 {
         let key = i.to_be_bytes();
         let value = format!("value {i}");
-        ground.write(vec![put(Table::Journal, &partition, &key, value.as_bytes())]).await;
-        let rows = ground.rows_of(Table::Journal, &partition).await;
+        fixture.write(vec![put(Table::Journal, &partition, &key, value.as_bytes())]).await;
+        let rows = fixture.rows_of(Table::Journal, &partition).await;
         assert_eq!(
             rows.last(),
             Some(&row(&key, value.as_bytes())),
@@ -29,42 +29,42 @@ pub async fn read_your_writes(ground: &Ground) {
 }
 
 /// Concurrent writers to a few partitions each read their own writes, and no row is lost.
-pub async fn many_writers(ground: &Ground) {
-    join_all((0..WRITERS).map(|writer| write_and_read(ground, writer))).await;
+pub async fn many_writers(fixture: &Fixture) {
+    join_all((0..WRITERS).map(|writer| write_and_read(fixture, writer))).await;
     let mut total = 0;
     for i in 0..10 {
-        total += ground.rows_of(Table::Journal, &place(ground, i)).await.len();
+        total += fixture.rows_of(Table::Journal, &place(fixture, i)).await.len();
     }
     assert_eq!(total, usize::from(ROWS * WRITERS), "every writer's rows are stored");
 }
 
 /// Concurrent readers of small and large partitions each get exactly their own rows, in order.
-pub async fn many_readers(ground: &Ground) {
-    let name = |rows: u16| ground.partition(&format!("readers {rows}"));
+pub async fn many_readers(fixture: &Fixture) {
+    let name = |rows: u16| fixture.partition(&format!("readers {rows}"));
     for rows in READ {
         let puts = (0..rows).map(|i| put(Table::Journal, &name(rows), &i.to_be_bytes(), &rows.to_be_bytes()));
-        ground.write(puts.collect()).await;
+        fixture.write(puts.collect()).await;
     }
     let readers = (0..WRITERS).map(|reader| async move {
         let rows = READ[usize::from(reader) % READ.len()];
-        let found = ground.rows_of(Table::Journal, &name(rows)).await;
+        let found = fixture.rows_of(Table::Journal, &name(rows)).await;
         let expected = (0..rows).map(|i| row(&i.to_be_bytes(), &rows.to_be_bytes()));
         assert_eq!(found, expected.collect::<Vec<_>>(), "reader {reader} of {rows} rows");
     });
     join_all(readers).await;
 }
 
-async fn write_and_read(ground: &Ground, writer: u16) {
-    let partition = place(ground, writer % 10);
+async fn write_and_read(fixture: &Fixture, writer: u16) {
+    let partition = place(fixture, writer % 10);
     for i in 0..ROWS {
         let key = [writer.to_be_bytes(), i.to_be_bytes()].concat();
-        ground.write(vec![put(Table::Journal, &partition, &key, &key)]).await;
-        let rows = ground.rows_of(Table::Journal, &partition).await;
+        fixture.write(vec![put(Table::Journal, &partition, &key, &key)]).await;
+        let rows = fixture.rows_of(Table::Journal, &partition).await;
         let found = rows.iter().filter(|row| row.clustering.starts_with(&writer.to_be_bytes())).count();
         assert_eq!(found, usize::from(i) + 1, "writer {writer} should read back all of its rows");
     }
 }
 
-fn place(ground: &Ground, number: u16) -> Bytes {
-    ground.partition(&format!("many {number}"))
+fn place(fixture: &Fixture, number: u16) -> Bytes {
+    fixture.partition(&format!("many {number}"))
 }

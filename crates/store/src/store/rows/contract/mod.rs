@@ -19,40 +19,40 @@ const TRIES: usize = 10;
 
 /// The fixture: a store, and a key prefix that isolates this run.
 #[derive(Clone)]
-pub struct Ground {
+pub struct Fixture {
     pub rows: Arc<dyn Rows>,
     /// The prefix of every key. Each run on a shared store needs a new one.
     pub salt: String,
 }
 
 /// Runs all checks in sequence.
-pub async fn all(ground: &Ground) {
-    slices::order(ground).await;
-    slices::bounds(ground).await;
-    slices::limits(ground).await;
-    slices::reverse(ground).await;
-    slices::empty_keys(ground).await;
-    slices::partitions_are_apart(ground).await;
-    slices::big_values(ground).await;
-    slices::partition_delete(ground).await;
-    timestamps::larger_wins(ground).await;
-    timestamps::equal_timestamps(ground).await;
-    timestamps::repeats(ground).await;
-    claims::won_and_lost(ground).await;
-    claims::one_of_many(ground).await;
-    claims::fences(ground).await;
-    load::read_your_writes(ground).await;
-    load::many_writers(ground).await;
-    load::many_readers(ground).await;
+pub async fn all(fixture: &Fixture) {
+    slices::order(fixture).await;
+    slices::bounds(fixture).await;
+    slices::limits(fixture).await;
+    slices::reverse(fixture).await;
+    slices::empty_keys(fixture).await;
+    slices::partitions_are_apart(fixture).await;
+    slices::big_values(fixture).await;
+    slices::partition_delete(fixture).await;
+    timestamps::larger_wins(fixture).await;
+    timestamps::equal_timestamps(fixture).await;
+    timestamps::repeats(fixture).await;
+    claims::won_and_lost(fixture).await;
+    claims::one_of_many(fixture).await;
+    claims::fences(fixture).await;
+    load::read_your_writes(fixture).await;
+    load::many_writers(fixture).await;
+    load::many_readers(fixture).await;
 }
 
-impl std::fmt::Debug for Ground {
+impl std::fmt::Debug for Fixture {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Ground").field("salt", &self.salt).finish_non_exhaustive()
+        f.debug_struct("Fixture").field("salt", &self.salt).finish_non_exhaustive()
     }
 }
 
-impl Ground {
+impl Fixture {
     /// A partition key of this run.
     #[must_use]
     pub fn partition(&self, name: &str) -> Bytes {

@@ -2,33 +2,33 @@
 
 use bytes::Bytes;
 
-use super::{Ground, delete_at, put, row, whole};
+use super::{Fixture, delete_at, put, row, whole};
 use crate::store::rows::{Batch, Mutation, Row, Slice, Table};
 
 /// The largest tested value, which is the size of a record part.
 const BIG: usize = 1 << 20;
 
 /// Rows are sorted by the bytes of their clustering keys, regardless of write order.
-pub async fn order(ground: &Ground) {
-    let partition = ground.partition("order");
+pub async fn order(fixture: &Fixture) {
+    let partition = fixture.partition("order");
     let keys: [&[u8]; 7] = [b"b", b"", b"\xff\xff", b"a", b"\x00", b"ab", b"\xff"];
     for key in keys {
-        ground.write(vec![put(Table::Journal, &partition, key, key)]).await;
+        fixture.write(vec![put(Table::Journal, &partition, key, key)]).await;
     }
     let mut sorted = keys;
     sorted.sort_unstable();
     let expected: Vec<Row> = sorted.iter().map(|key| row(key, key)).collect();
     assert_eq!(
-        ground.rows_of(Table::Journal, &partition).await,
+        fixture.rows_of(Table::Journal, &partition).await,
         expected,
         "rows are sorted by their key bytes"
     );
 }
 
 /// `from` is inclusive, `to` is exclusive, and both may name keys that are not there.
-pub async fn bounds(ground: &Ground) {
-    let partition = ground.partition("bounds");
-    fill(ground, &partition, 10).await;
+pub async fn bounds(fixture: &Fixture) {
+    let partition = fixture.partition("bounds");
+    fill(fixture, &partition, 10).await;
     let cases: [(u8, Option<u8>, std::ops::Range<u8>); 6] = [
         (0, None, 0..10),
         (3, None, 3..10),
@@ -41,7 +41,7 @@ pub async fn bounds(ground: &Ground) {
         for reverse in [false, true] {
             let from = Bytes::from(vec![from]);
             let to = to.map(|to| Bytes::from(vec![to]));
-            let page = ground.read(Slice { from, to, reverse, ..whole(Table::Journal, &partition) }).await;
+            let page = fixture.read(Slice { from, to, reverse, ..whole(Table::Journal, &partition) }).await;
             let mut keys: Vec<u8> = expected.clone().collect();
             if reverse {
                 keys.reverse();
@@ -53,9 +53,9 @@ pub async fn bounds(ground: &Ground) {
 }
 
 /// A row or byte limit ends the page and sets `more`, but at least one row is returned.
-pub async fn limits(ground: &Ground) {
-    let partition = ground.partition("limits");
-    fill(ground, &partition, 10).await;
+pub async fn limits(fixture: &Fixture) {
+    let partition = fixture.partition("limits");
+    fill(fixture, &partition, 10).await;
     // Each row has one byte of key and one of value.
     let cases: [(usize, usize, u8, bool); 6] = [
         (4, 1_000, 4, true),
@@ -66,104 +66,104 @@ pub async fn limits(ground: &Ground) {
         (100, 20, 10, false),
     ];
     for (limit, bytes, count, more) in cases {
-        let page = ground.read(Slice { limit, bytes, ..whole(Table::Journal, &partition) }).await;
+        let page = fixture.read(Slice { limit, bytes, ..whole(Table::Journal, &partition) }).await;
         assert_eq!(keys_of(&page.rows), (0..count).collect::<Vec<_>>(), "limit {limit}, bytes {bytes}");
         assert_eq!(page.more, more, "wrong `more` flag with limit {limit}, bytes {bytes}");
     }
 }
 
 /// A reverse read starts at the largest key, and applies the limit in that order.
-pub async fn reverse(ground: &Ground) {
-    let partition = ground.partition("reverse");
-    fill(ground, &partition, 10).await;
-    let page = ground.read(Slice { limit: 3, reverse: true, ..whole(Table::Journal, &partition) }).await;
+pub async fn reverse(fixture: &Fixture) {
+    let partition = fixture.partition("reverse");
+    fill(fixture, &partition, 10).await;
+    let page = fixture.read(Slice { limit: 3, reverse: true, ..whole(Table::Journal, &partition) }).await;
     assert_eq!((keys_of(&page.rows), page.more), (vec![9, 8, 7], true), "the last three rows");
     let to = Some(Bytes::from_static(&[2]));
-    let page = ground.read(Slice { limit: 3, to, reverse: true, ..whole(Table::Journal, &partition) }).await;
+    let page = fixture.read(Slice { limit: 3, to, reverse: true, ..whole(Table::Journal, &partition) }).await;
     assert_eq!((keys_of(&page.rows), page.more), (vec![1, 0], false), "keys below 2, in descending order");
 }
 
 /// Empty clustering keys and empty values are valid.
-pub async fn empty_keys(ground: &Ground) {
-    let partition = ground.partition("empty");
+pub async fn empty_keys(fixture: &Fixture) {
+    let partition = fixture.partition("empty");
     for table in Table::ALL {
         if table == Table::Fences || table == Table::Cluster {
             continue;
         }
-        ground.write(vec![put(table, &partition, b"", b""), put(table, &partition, b"k", b"")]).await;
-        let rows = ground.rows_of(table, &partition).await;
+        fixture.write(vec![put(table, &partition, b"", b""), put(table, &partition, b"k", b"")]).await;
+        let rows = fixture.rows_of(table, &partition).await;
         assert_eq!(rows, [row(b"", b""), row(b"k", b"")], "empty keys and values in {table:?}");
     }
     assert_eq!(
-        ground.rows_of(Table::Journal, &ground.partition("nobody")).await,
+        fixture.rows_of(Table::Journal, &fixture.partition("nobody")).await,
         [],
         "a missing partition has no rows"
     );
 }
 
 /// Partitions and tables are isolated, even if their concatenated keys are equal.
-pub async fn partitions_are_apart(ground: &Ground) {
-    let short = ground.partition("apart");
-    let long = ground.partition("apart2");
-    ground
+pub async fn partitions_are_apart(fixture: &Fixture) {
+    let short = fixture.partition("apart");
+    let long = fixture.partition("apart2");
+    fixture
         .write(vec![
             put(Table::Journal, &short, b"2x", b"short"),
             put(Table::Journal, &long, b"x", b"long"),
             put(Table::Heads, &short, b"2x", b"head"),
         ])
         .await;
-    assert_eq!(ground.rows_of(Table::Journal, &short).await, [row(b"2x", b"short")], "the shorter key");
-    assert_eq!(ground.rows_of(Table::Journal, &long).await, [row(b"x", b"long")], "the longer key");
-    assert_eq!(ground.rows_of(Table::Heads, &short).await, [row(b"2x", b"head")], "the other table");
+    assert_eq!(fixture.rows_of(Table::Journal, &short).await, [row(b"2x", b"short")], "the shorter key");
+    assert_eq!(fixture.rows_of(Table::Journal, &long).await, [row(b"x", b"long")], "the longer key");
+    assert_eq!(fixture.rows_of(Table::Heads, &short).await, [row(b"2x", b"head")], "the other table");
 }
 
 /// A value of 1 MiB round-trips, and is returned even if it exceeds the byte limit.
-pub async fn big_values(ground: &Ground) {
-    let partition = ground.partition("big");
+pub async fn big_values(fixture: &Fixture) {
+    let partition = fixture.partition("big");
     let value: Vec<u8> = (0..BIG).map(|i| u8::try_from(i % 251).expect("the value is below 251")).collect();
-    ground.write(vec![put(Table::Records, &partition, b"1", &value)]).await;
-    ground.write(vec![put(Table::Records, &partition, b"2", &value)]).await;
-    let page = ground.read(Slice { bytes: 1_000, ..whole(Table::Records, &partition) }).await;
+    fixture.write(vec![put(Table::Records, &partition, b"1", &value)]).await;
+    fixture.write(vec![put(Table::Records, &partition, b"2", &value)]).await;
+    let page = fixture.read(Slice { bytes: 1_000, ..whole(Table::Records, &partition) }).await;
     assert!(page.rows == [row(b"1", &value)] && page.more, "the page holds only the first large row");
-    let rows = ground.rows_of(Table::Records, &partition).await;
+    let rows = fixture.rows_of(Table::Records, &partition).await;
     assert!(rows == [row(b"1", &value), row(b"2", &value)], "both large rows should be read back unchanged");
 }
 
 /// A partition delete removes all its rows, affects no other partition, and is idempotent.
-pub async fn partition_delete(ground: &Ground) {
-    let gone = ground.partition("delete");
-    let kept = ground.partition("delete-not");
+pub async fn partition_delete(fixture: &Fixture) {
+    let gone = fixture.partition("delete");
+    let kept = fixture.partition("delete-not");
     for chunk in 0_u16..6 {
         let puts = (0..1_000).map(|i| put(Table::Journal, &gone, &(chunk * 1_000 + i).to_be_bytes(), b"row"));
-        ground.write(puts.collect()).await;
+        fixture.write(puts.collect()).await;
     }
-    ground.write(vec![put(Table::Journal, &kept, b"k", b"kept")]).await;
-    ground.write(vec![put(Table::Heads, &gone, b"k", b"head")]).await;
+    fixture.write(vec![put(Table::Journal, &kept, b"k", b"kept")]).await;
+    fixture.write(vec![put(Table::Heads, &gone, b"k", b"head")]).await;
     for _ in 0..2 {
         let mutations = vec![Mutation::DeletePartition { table: Table::Journal, partition: gone.clone() }];
-        let stored = ground.rows.write(Batch { mutations }).await;
+        let stored = fixture.rows.write(Batch { mutations }).await;
         assert_eq!(stored, Ok(()), "a partition delete is idempotent");
-        assert_eq!(ground.rows_of(Table::Journal, &gone).await, [], "a deleted partition is empty");
+        assert_eq!(fixture.rows_of(Table::Journal, &gone).await, [], "a deleted partition is empty");
     }
     assert_eq!(
-        ground.rows_of(Table::Journal, &kept).await,
+        fixture.rows_of(Table::Journal, &kept).await,
         [row(b"k", b"kept")],
         "other partitions are unaffected"
     );
     assert_eq!(
-        ground.rows_of(Table::Heads, &gone).await,
+        fixture.rows_of(Table::Heads, &gone).await,
         [row(b"k", b"head")],
         "other tables are unaffected"
     );
-    ground
+    fixture
         .write(vec![delete_at(Table::Heads, &gone, b"k", 2), delete_at(Table::Heads, &gone, b"no", 2)])
         .await;
-    assert_eq!(ground.rows_of(Table::Heads, &gone).await, [], "row deletes succeed even if a row is absent");
+    assert_eq!(fixture.rows_of(Table::Heads, &gone).await, [], "row deletes succeed even if a row is absent");
 }
 
-async fn fill(ground: &Ground, partition: &Bytes, count: u8) {
+async fn fill(fixture: &Fixture, partition: &Bytes, count: u8) {
     let puts = (0..count).map(|i| put(Table::Journal, partition, &[i], b"v"));
-    ground.write(puts.collect()).await;
+    fixture.write(puts.collect()).await;
 }
 
 fn keys_of(rows: &[Row]) -> Vec<u8> {

@@ -10,12 +10,12 @@ async fn stored_rows_survive_a_close() {
     let home = TempStore::new();
     let partition = b"p".to_vec().into();
     let store = home.open();
-    ground(&store).write(vec![put(Table::Journal, &partition, b"k", b"v")]).await;
+    fixture(&store).write(vec![put(Table::Journal, &partition, b"k", b"v")]).await;
     store.fence(FenceKey { generation: 3, number: 4 }).await.unwrap();
     store.close();
     drop(store);
     let store = home.open();
-    assert_eq!(ground(&store).rows_of(Table::Journal, &partition).await, [row(b"k", b"v")]);
+    assert_eq!(fixture(&store).rows_of(Table::Journal, &partition).await, [row(b"k", b"v")]);
     assert_eq!(store.check_fence(FenceKey { generation: 3, number: 4 }).await, Ok(FenceState::Fenced));
 }
 
@@ -32,7 +32,7 @@ async fn a_close_drains_the_queue_and_rejects_later_writes() {
     }
     assert_eq!(store.write(batch(1)).await, Err(WriteError::Rejected(WriteRejection::Closing)));
     drop(store);
-    assert_eq!(ground(&home.open()).rows_of(Table::Journal, &partition).await.len(), 1_000);
+    assert_eq!(fixture(&home.open()).rows_of(Table::Journal, &partition).await.len(), 1_000);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use super::{Embedded, Options, disk, open, open_at};
-use crate::store::rows::contract::{self, Ground};
+use crate::store::rows::contract::{self, Fixture};
 
 mod basics;
 mod compaction;
@@ -33,20 +33,20 @@ impl TempStore {
     }
 }
 
-fn ground(store: &Arc<Embedded>) -> Ground {
-    Ground { rows: store.clone(), salt: "run".into() }
+fn fixture(store: &Arc<Embedded>) -> Fixture {
+    Fixture { rows: store.clone(), salt: "run".into() }
 }
 
 #[tokio::test]
 async fn the_store_passes_the_rows_contract() {
     let home = TempStore::new();
-    contract::all(&ground(&home.open())).await;
+    contract::all(&fixture(&home.open())).await;
 }
 
 /// The log is tiny here, so reads hit unflushed changes, changes being flushed and the database.
 #[tokio::test]
 async fn the_store_passes_the_rows_contract_across_laps() {
     let store = open_at(Box::new(disk::Disk::new()), powercut::options()).unwrap();
-    contract::all(&ground(&store)).await;
+    contract::all(&fixture(&store)).await;
     assert!(store.stats().checkpoints.load(Ordering::Relaxed) > 10);
 }

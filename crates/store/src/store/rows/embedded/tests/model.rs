@@ -41,7 +41,7 @@ fn key(dice: &mut Dice) -> Bytes {
     (0..length).map(|_| u8::try_from(dice.below(16)).unwrap()).collect()
 }
 
-async fn write(ground: &Ground, model: &mut Model, dice: &mut Dice, partition: &Bytes) {
+async fn write(fixture: &Fixture, model: &mut Model, dice: &mut Dice, partition: &Bytes) {
     let mut mutations = Vec::new();
     for _ in 0..=dice.below(8) {
         let key = key(dice);
@@ -54,7 +54,7 @@ async fn write(ground: &Ground, model: &mut Model, dice: &mut Dice, partition: &
             model.insert(key.to_vec(), value);
         }
     }
-    ground.write(mutations).await;
+    fixture.write(mutations).await;
 }
 
 #[tokio::test]
@@ -62,11 +62,11 @@ async fn reads_match_an_in_memory_model() {
     for seed in 0..6 {
         let mut dice = Dice::new(seed);
         let store = open_at(Box::new(Disk::new()), options()).unwrap();
-        let ground = ground(&store);
+        let fixture = fixture(&store);
         let partition = Bytes::from_static(b"p");
         let mut model = Model::new();
         for step in 0..500 {
-            write(&ground, &mut model, &mut dice, &partition).await;
+            write(&fixture, &mut model, &mut dice, &partition).await;
             let slice = Slice {
                 from: if dice.one_in(2) { key(&mut dice) } else { Bytes::new() },
                 to: dice.one_in(2).then(|| key(&mut dice)),
@@ -75,7 +75,7 @@ async fn reads_match_an_in_memory_model() {
                 reverse: dice.one_in(2),
                 ..whole(Table::Journal, &partition)
             };
-            let page = ground.read(slice.clone()).await;
+            let page = fixture.read(slice.clone()).await;
             assert_eq!(page, expected(&model, &slice), "seed {seed}, step {step}, {slice:?}");
         }
         assert!(store.stats().checkpoints.load(Ordering::Relaxed) > 10);

@@ -27,7 +27,7 @@ async fn a_write_that_finds_no_space_is_stored_when_space_returns() {
     for write in writes {
         assert_eq!(write.await, Ok(()));
     }
-    assert_eq!(ground(&store).rows_of(Table::Journal, &b"p".to_vec().into()).await.len(), 600);
+    assert_eq!(fixture(&store).rows_of(Table::Journal, &b"p".to_vec().into()).await.len(), 600);
     while store.admits().is_some() {
         tokio::task::yield_now().await;
     }

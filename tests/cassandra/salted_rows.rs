@@ -11,20 +11,20 @@ use holdfast::store::rows::{
 
 /// A view of the store with salted partition keys.
 #[derive(Clone)]
-pub struct Corner {
+pub struct SaltedRows {
     /// The shared store.
     pub store: Arc<dyn Rows>,
     /// The prefix of every partition key.
     pub salt: u128,
 }
 
-impl Corner {
+impl SaltedRows {
     fn salted(&self, partition: &Bytes) -> Bytes {
         [&self.salt.to_be_bytes()[..], partition].concat().into()
     }
 }
 
-impl Rows for Corner {
+impl Rows for SaltedRows {
     fn admits(&self) -> Option<WriteRejection> {
         self.store.admits()
     }
