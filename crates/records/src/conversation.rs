@@ -32,7 +32,7 @@ const ATTRIBUTES: usize = 256;
 
 /// A finished conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Conversation {
+pub struct ImportedRecord {
     pub id: SessionId,
     /// Numbered from 1, with `Created` first and a `Stopped`. An empty unit stands for that of the service.
     pub events: Vec<Event>,
@@ -63,7 +63,7 @@ pub enum Invalid {
     Kind,
 }
 
-impl Conversation {
+impl ImportedRecord {
     pub(crate) fn decode(body: &JournalBody) -> Result<Self, Invalid> {
         let JournalId::Session(id) = body.id else { return Err(Invalid::Kind) };
         Ok(Self {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{Previous, Time};
 use holdfast_conversation::contact::{
-    Contact, Conversation, EntryId, Identification, Item, Link, Profile, matching,
+    Contact, EntryId, Identification, Item, Link, Profile, SessionFacts, matching,
 };
 use holdfast_store::store::contacts::{Hasher, rows};
 use holdfast_store::store::rows::Mutation;
@@ -95,7 +95,7 @@ impl Customers {
     pub(crate) fn identify(
         &mut self,
         customer: &mut Customer,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         out: &mut Vec<Mutation>,
     ) -> Option<Identification> {
         let strongest = conversation.identifiers.first()?;

@@ -4,7 +4,7 @@
 
 use holdfast_base::types::{ContactId, SessionId};
 use holdfast_conversation::contact::{
-    Change, ChangeRequest, Contact, ContactError, Conversation, Edit, Identifier, Written, limits,
+    Change, ChangeRequest, Contact, ContactError, Edit, Identifier, SessionFacts, Written, limits,
 };
 use holdfast_conversation::session::RecordState;
 use holdfast_outbound::decisions::{ContactChange, Decision, report_loss};
@@ -90,7 +90,7 @@ impl ContactLog<'_> {
 
     /// A key that identifies the visitor behind a conversation. Two conversations of a contact have the same
     /// key if blocking through either has the same effect.
-    fn visitor(&self, conversation: &Conversation, is_verified: bool) -> String {
+    fn visitor(&self, conversation: &SessionFacts, is_verified: bool) -> String {
         match conversation.identifiers.iter().find(|one| one.verified) {
             _ if is_verified => "verified".to_owned(),
             Some(identity) => self.hash(identity, &identity.scope),
@@ -149,7 +149,7 @@ impl ContactLog<'_> {
         contact: &Contact,
         unit: &str,
         visitor: &str,
-    ) -> Result<Option<Conversation>, Problem> {
+    ) -> Result<Option<SessionFacts>, Problem> {
         let (reader, units) = (self.router.contacts(), vec![unit.to_owned()]);
         let query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: false };
         let page = reader.history(contact, &query).await.map_err(unavailable)?;

@@ -55,7 +55,7 @@ pub enum Read {
 }
 
 /// A conversation that the caller may read.
-pub struct Conversation {
+pub struct SessionPermit {
     pub(super) caller: Caller,
     principal: Principal,
     pub(super) summary: Summary,
@@ -118,7 +118,7 @@ async fn own_reader(state: &ApiState, staff: &Staff, session: SessionId) -> Resu
 
 impl Caller {
     /// A conversation of the caller's own units.
-    pub async fn conversation(&self, session: SessionId) -> Result<Conversation, Problem> {
+    pub async fn conversation(&self, session: SessionId) -> Result<SessionPermit, Problem> {
         self.issue(session, Read::Summary, own_summary(&self.state, self, session).await)
     }
 
@@ -128,7 +128,7 @@ impl Caller {
         session: SessionId,
         through: Option<SessionId>,
         read: Read,
-    ) -> Result<Conversation, Problem> {
+    ) -> Result<SessionPermit, Problem> {
         let found =
             match related_summary(&self.state, &*self.router, self, through, session).await.transpose() {
                 Some(related) => related,
@@ -152,14 +152,14 @@ impl Caller {
         session: SessionId,
         read: Read,
         found: Result<(Summary, Principal), Problem>,
-    ) -> Result<Conversation, Problem> {
+    ) -> Result<SessionPermit, Problem> {
         let event = |action| self.event(action).object(session);
         match read {
             Read::Summary => self.state.audit_hourly(&event("record_read"), outcome(&found)),
             Read::Transcript => self.state.audit_access(&event("transcript_read"), found.is_ok()),
             Read::Matches => self.state.audit_access(&event("record_search"), found.is_ok()),
         }
-        found.map(|(summary, principal)| Conversation { caller: self.clone(), principal, summary })
+        found.map(|(summary, principal)| SessionPermit { caller: self.clone(), principal, summary })
     }
 
     /// A conversation's events, as a page, long poll or stream.
@@ -260,7 +260,7 @@ impl Caller {
     }
 }
 
-impl Conversation {
+impl SessionPermit {
     /// The conversation's state when access was checked.
     pub const fn summary(&self) -> &Summary {
         &self.summary
@@ -461,7 +461,7 @@ impl Redactable {
     }
 
     /// Removes from the contact's profile a value that this conversation added.
-    pub async fn redact_profile(&self, value: contact::Conversation) -> Result<(), Problem> {
+    pub async fn redact_profile(&self, value: contact::SessionFacts) -> Result<(), Problem> {
         let response = self.router.send(Request::Contact(Box::new(ContactRequest::Redact(value)))).await?;
         erased(response.into_contact()?).map(drop).map_err(problem)
     }

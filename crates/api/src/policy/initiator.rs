@@ -12,7 +12,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};
 
 use super::ApiState;
-use super::conversation::Conversation;
+use super::conversation::SessionPermit;
 
 /// The most conversations of a thread that one check reads.
 const CONVERSATIONS_MAX: usize = 32;
@@ -81,7 +81,7 @@ impl Initiator {
     }
 }
 
-impl Conversation {
+impl SessionPermit {
     /// Whether this rule keeps the customer's history from the caller.
     pub async fn hides_history(&self) -> Result<bool, Problem> {
         let Some(agent) = self.caller.principal.plain_agent() else { return Ok(false) };

@@ -16,7 +16,7 @@ use super::boards::today;
 use super::boards::view::{View, recent_overview};
 use super::inbox_counts::Unattended;
 use super::initiator::Initiator;
-use super::{BoardFeed, Caller, Conversation, Permission, Roster, latest_follow_up_count, orphans};
+use super::{BoardFeed, Caller, Permission, Roster, SessionPermit, latest_follow_up_count, orphans};
 
 impl Caller {
     /// Records the read of a list that clients poll.
@@ -96,7 +96,7 @@ impl Caller {
     }
 }
 
-impl Conversation {
+impl SessionPermit {
     /// A page of its thread.
     pub async fn thread(&self, paging: Paging) -> Result<RecordPage, Problem> {
         let head = &self.summary.head;

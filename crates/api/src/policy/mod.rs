@@ -1,7 +1,7 @@
 //! The access policy. [`rules`] decides what staff may do; the other modules apply it, and audit reads.
 //!
 //! A handler has no router, store or index. It takes a `Caller` and asks it for a permit, such as a
-//! `Conversation` or `Records`, whose methods reach only what the rules grant. A session's owner then
+//! `SessionPermit` or `Records`, whose methods reach only what the rules grant. A session's owner then
 //! checks the unit, membership and the audience of each event (`session::view`).
 //!
 //! | Module | Purpose |
@@ -64,7 +64,7 @@ pub(crate) use boards::view::Index;
 pub(crate) use boards::{BoardFeed, Boards, board_frame, team_board_changed};
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
-pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
+pub(crate) use conversation::{Read, Redactable, SessionPermit, admit_reader};
 pub(crate) use corrections::MergeRequest;
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;

@@ -3,7 +3,7 @@
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::Time;
 
-use super::{Contact, Conversation, Identifier, Link, limits};
+use super::{Contact, Identifier, Link, SessionFacts, limits};
 
 /// Turns away a contact's new web chats in one unit.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -26,14 +26,14 @@ pub struct ContactBlock {
 }
 
 /// A signed-in customer has an unverified link too, if only a typed address matched the contact.
-fn signed_identity(conversation: &Conversation) -> Option<&Identifier> {
+fn signed_identity(conversation: &SessionFacts) -> Option<&Identifier> {
     conversation.identifiers.iter().find(|identifier| identifier.verified)
 }
 
 impl ContactBlock {
     /// Anyone can type another person's address, so a block through an unverified link spares verified links
     /// and other signed-in customers.
-    fn applies(&self, conversation: &Conversation, link: &Link) -> bool {
+    fn applies(&self, conversation: &SessionFacts, link: &Link) -> bool {
         let is_same_visitor =
             || signed_identity(conversation).is_none_or(|identity| self.identity.as_ref() == Some(identity));
         self.unit == conversation.unit && (self.verified || !link.verified && is_same_visitor())
@@ -47,14 +47,14 @@ impl ContactBlock {
 impl Contact {
     /// The longest block that applies to one of its conversations.
     #[must_use]
-    pub fn block(&self, conversation: &Conversation, link: &Link, now: Time) -> Option<&ContactBlock> {
+    pub fn block(&self, conversation: &SessionFacts, link: &Link, now: Time) -> Option<&ContactBlock> {
         let all = self.profiles().iter().flat_map(|profile| &profile.blocks);
         all.filter(|block| block.until > now && block.applies(conversation, link))
             .max_by_key(|block| block.until)
     }
 
     /// Lifts the blocks that apply to a conversation, and forgets expired ones.
-    pub fn lift_blocks(&mut self, conversation: &Conversation, link: &Link, now: Time) {
+    pub fn lift_blocks(&mut self, conversation: &SessionFacts, link: &Link, now: Time) {
         for profile in self.profiles_mut() {
             profile.blocks.retain(|block| block.until > now && !block.applies(conversation, link));
         }
@@ -64,7 +64,7 @@ impl Contact {
     /// block that ends first is dropped.
     pub fn place_block(
         &mut self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: &Link,
         (until, by): (Time, &str),
         now: Time,

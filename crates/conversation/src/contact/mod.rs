@@ -57,8 +57,8 @@ pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};
 pub use reading::{Doubt, Reading};
 pub use request::{
-    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
-    Conversation, Edit, Identification, Identify, NewItem, Outcome, Written,
+    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags, Edit,
+    Identification, Identify, NewItem, Outcome, SessionFacts, Written,
 };
 pub use search::Probe;
 pub use search::{KeyKind, SearchKey, SearchTerm};

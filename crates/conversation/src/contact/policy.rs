@@ -9,7 +9,7 @@ use holdfast_config::center::{Center, Contacts};
 
 use super::coincidence::is_pattern;
 use super::{
-    ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading,
+    ChannelAddress, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SessionFacts,
     limits,
 };
 
@@ -100,8 +100,8 @@ impl<'a> Policy<'a> {
         (session, unit, started): (SessionId, &str, Time),
         attributes: &BTreeMap<String, String>,
         identity: Option<&str>,
-    ) -> Conversation {
-        Conversation {
+    ) -> SessionFacts {
+        SessionFacts {
             session,
             unit: unit.to_owned(),
             started,

@@ -10,7 +10,7 @@ use super::attribute_sources::AttributeSource;
 use super::disclosure::TagSource;
 use super::provenance::{Source, Supplied, Visit};
 use super::replaced::Replaced;
-use super::{ContactBlock, Conversation, Identifier, limits, names};
+use super::{ContactBlock, Identifier, SessionFacts, limits, names};
 
 /// The id of a note or an item, derived from the request that added it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -184,7 +184,7 @@ impl Profile {
 
     /// The profile of a conversation that is its own contact.
     #[must_use]
-    pub fn of_conversation(conversation: &Conversation) -> Self {
+    pub fn of_conversation(conversation: &SessionFacts) -> Self {
         let mut profile = Self::new(conversation.session.into());
         let unverified = |identifier: &Identifier| Identifier { verified: false, ..identifier.clone() };
         profile.identifiers = conversation.identifiers.iter().map(unverified).collect();
@@ -304,7 +304,7 @@ impl Link {
     }
 
     /// Its conversation, with the values that it had when it was linked, if those are known.
-    pub fn visit(&self, conversation: &Conversation) -> Visit {
+    pub fn visit(&self, conversation: &SessionFacts) -> Visit {
         let supplied = self.supplied.clone().unwrap_or_else(|| Supplied::by(conversation));
         Visit { session: conversation.session, verified: self.verified, supplied }
     }

@@ -6,7 +6,7 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::SessionId;
 
 use super::coincidence::{StatedBy, is_stranger};
-use super::{Contact, Conversation, Identifier, NAME_ATTRIBUTE, Profile, limits, names};
+use super::{Contact, Identifier, NAME_ATTRIBUTE, Profile, SessionFacts, limits, names};
 
 /// A value by which a contact is found.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -53,7 +53,7 @@ pub struct Supplied {
 impl Supplied {
     /// The values of a conversation that a profile can hold.
     #[must_use]
-    pub fn by(conversation: &Conversation) -> Self {
+    pub fn by(conversation: &SessionFacts) -> Self {
         Self {
             identifiers: conversation.identifiers.iter().take(limits::IDENTIFIERS).cloned().collect(),
             name: conversation.name.as_deref().and_then(names::stored),
@@ -205,7 +205,7 @@ impl Contact {
     /// The typed identifiers that a linked conversation adds to those that are `known` from it. If the contact
     /// has only other values of that kind from elsewhere, the link may be wrong, and adding the identifier would
     /// lead its owner's later conversations here too.
-    pub fn late_identifiers(&self, conversation: &Conversation, known: &Supplied) -> Vec<Identifier> {
+    pub fn late_identifiers(&self, conversation: &SessionFacts, known: &Supplied) -> Vec<Identifier> {
         if !self.is_visible_in(std::slice::from_ref(&conversation.unit)) {
             return Vec::new();
         }

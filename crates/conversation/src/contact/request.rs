@@ -12,7 +12,7 @@ use super::{Contact, ContactRow, EntryId, Identifier};
 
 /// What the directory needs to know of a conversation; see [`super::Policy::conversation`].
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
-pub struct Conversation {
+pub struct SessionFacts {
     #[peer(1)]
     pub session: SessionId,
     #[peer(2)]
@@ -34,7 +34,7 @@ pub struct Conversation {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Identify {
     #[peer(1)]
-    pub conversation: Conversation,
+    pub conversation: SessionFacts,
     /// The conversation that this one reopens. If that one has a link, this one gets the same.
     #[peer(2)]
     pub inherits: Option<SessionId>,
@@ -183,7 +183,7 @@ pub enum Change {
     /// Sets a verified link to `contact`, or else to the contact that `identifiers` find or create.
     #[peer(7)]
     Relink {
-        #[peer(11)] conversation: Conversation,
+        #[peer(11)] conversation: SessionFacts,
         #[peer(5)] contact: Option<ContactId>,
         #[peer(2)] identifiers: Vec<Identifier>,
     },
@@ -192,10 +192,10 @@ pub enum Change {
     AddItem { #[peer(2)] identifiers: Vec<Identifier>, #[peer(12)] item: NewItem },
     /// Blocks the conversation's contact in its unit, or without `until` lifts the block.
     #[peer(9)]
-    Block { #[peer(11)] conversation: Conversation, #[peer(13)] until: Option<Time> },
+    Block { #[peer(11)] conversation: SessionFacts, #[peer(13)] until: Option<Time> },
     /// Sets the `reply_address` of a stopped conversation's link.
     #[peer(166)]
-    ReplyAddress { #[peer(11)] conversation: Conversation, #[peer(8)] address: String },
+    ReplyAddress { #[peer(11)] conversation: SessionFacts, #[peer(8)] address: String },
     /// Creates or updates the contact that a spreadsheet row describes.
     #[peer(253)]
     ImportRow(#[peer(14)] ContactRow),
@@ -323,10 +323,10 @@ pub enum ContactRequest {
     Erase(#[peer(245)] ContactErasure),
     /// Removes from the profile what a conversation added, before it is erased.
     #[peer(246)]
-    Withdraw(#[peer(246)] Conversation),
+    Withdraw(#[peer(246)] SessionFacts),
     /// Removes only the listed identifiers and name from what a conversation added.
     #[peer(165)]
-    Redact(#[peer(246)] Conversation),
+    Redact(#[peer(246)] SessionFacts),
 }
 
 /// The directory's response, as it is sent between nodes.

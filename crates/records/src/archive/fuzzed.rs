@@ -1,7 +1,7 @@
 //! The entry point of the fuzz target.
 
 use super::line::{self, Part};
-use crate::Conversation;
+use crate::ImportedRecord;
 use crate::entry::{Entry, Kind};
 
 /// Reads any bytes as a line of an archive, and as the data of a conversation's line.
@@ -11,6 +11,6 @@ pub fn entry(bytes: &[u8]) {
     let (written, _) = line::format(&entry, Part { number: 1, is_last: true }, "", bytes);
     assert!(line::parse(written.trim_end().as_bytes()).is_ok_and(|(read, ..)| read.data == bytes));
     if let Ok(body) = entry.body() {
-        drop(Conversation::decode(&body).and_then(|conversation| conversation.replay()));
+        drop(ImportedRecord::decode(&body).and_then(|conversation| conversation.replay()));
     }
 }

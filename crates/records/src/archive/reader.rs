@@ -10,7 +10,7 @@ use sha2::{Digest as _, Sha256};
 use super::line::{self, LINE_BYTES, Part};
 use super::manifest::{FileName, Listed, MANIFEST, Manifest, UNFINISHED};
 use super::{ArchiveError, hex};
-use crate::conversation::{Conversation, Invalid};
+use crate::conversation::{ImportedRecord, Invalid};
 use crate::entry::{ENTRY_BYTES, Entry, Kind};
 
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
@@ -72,13 +72,13 @@ impl Archive {
 }
 
 /// All conversations of an archive, in memory. Any damage is an error.
-pub fn read_conversations(directory: &Path) -> Result<Vec<Conversation>, ArchiveError> {
+pub fn read_conversations(directory: &Path) -> Result<Vec<ImportedRecord>, ArchiveError> {
     let archive = Archive::open(directory)?;
-    let mut conversations = Vec::<Conversation>::new();
+    let mut conversations = Vec::<ImportedRecord>::new();
     for located in archive.manifest.files.iter().flat_map(|file| archive.entries(file)) {
         let entry = located?.entry;
         if entry.kind == Kind::Conversation {
-            let read = Conversation::decode(&entry.body().map_err(Invalid::from)?)?;
+            let read = ImportedRecord::decode(&entry.body().map_err(Invalid::from)?)?;
             let continues = entry.piece().is_some_and(|piece| piece.number > 1);
             match conversations.last_mut().filter(|last| continues && last.id == read.id) {
                 Some(last) => last.events.extend(read.events),

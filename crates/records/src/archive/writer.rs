@@ -13,7 +13,7 @@ use super::line::{self, PART_BYTES, Part};
 use super::manifest::{FILES, FileName, Listed, MANIFEST, Manifest, Origin, UNFINISHED};
 use super::readable::{Render, with_content};
 use super::{ArchiveError, cannot, hex};
-use crate::conversation::Conversation;
+use crate::conversation::ImportedRecord;
 use crate::entry::{Entry, Section};
 
 /// The most files that are open at once.
@@ -82,7 +82,7 @@ impl ArchiveWriter {
     }
 
     /// Adds a conversation from another system. The import identifies its contact by its attributes.
-    pub fn add(&mut self, conversation: &Conversation) -> Result<(), ArchiveError> {
+    pub fn add(&mut self, conversation: &ImportedRecord) -> Result<(), ArchiveError> {
         let entry = conversation.to_entry(Vec::new())?;
         let started = conversation.events.first().map_or(Time(0), |created| created.at);
         self.append(FileName::of(Section::Conversations, started), &entry)

@@ -22,7 +22,7 @@ use crate::convert::hashed_id;
 use crate::convert::journal::{Journal, split_text};
 use crate::convert::userdata::{Items, attribute, drop_secrets};
 use crate::entry::Entry;
-use crate::{Conversation, Invalid};
+use crate::{ImportedRecord, Invalid};
 
 /// Milliseconds without a message after which agents have left, and a customer who has a reply starts a new part.
 const SILENCE: u64 = 86_400_000;
@@ -32,7 +32,7 @@ const CUSTOMER: PartyId = PartyId(1);
 
 /// A conversation that is ready for the archive.
 pub(super) struct Part {
-    pub conversation: Conversation,
+    pub conversation: ImportedRecord,
     pub entry: Entry,
     pub started: Time,
     /// The files to copy.

@@ -10,7 +10,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_conversation::session::event::EventKind;
 
 use super::{Node, Observer, TransferError};
-use crate::Conversation;
+use crate::ImportedRecord;
 use crate::api::{BATCH_ENTRIES, Batch, EXPIRED, EntryResult, Outcome};
 use crate::archive::{Archive, Entries, FileName, Listed, Located, Origin};
 use crate::body::JournalBody;
@@ -69,7 +69,7 @@ struct Done {
     result: EntryResult,
     file_problems: Vec<String>,
     /// The conversation, if it comes from another system.
-    converted: Option<Conversation>,
+    converted: Option<ImportedRecord>,
     /// Whether further pieces of its conversation must follow.
     continues: bool,
 }
@@ -224,11 +224,11 @@ impl<N: Node> Import<'_, N> {
         Ok(done)
     }
 
-    fn converted(&self, entry: &Entry) -> Option<Conversation> {
+    fn converted(&self, entry: &Entry) -> Option<ImportedRecord> {
         if self.archive.manifest.origin != Origin::Converted || entry.kind != Kind::Conversation {
             return None;
         }
-        Conversation::decode(&entry.body::<JournalBody>().ok()?).ok()
+        ImportedRecord::decode(&entry.body::<JournalBody>().ok()?).ok()
     }
 
     /// Returns the problem, if there is one. `predicted` is why the node expects to reject the file.

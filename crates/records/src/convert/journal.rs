@@ -15,7 +15,7 @@ use holdfast_conversation::session::event::{
 
 use super::userdata::{Items, Userdata};
 use super::{Dropped, Summary};
-use crate::Conversation;
+use crate::ImportedRecord;
 
 pub(crate) struct Journal<'a> {
     pub summary: &'a mut Summary,
@@ -148,12 +148,12 @@ impl<'a> Journal<'a> {
     }
 
     /// Without a verdict, the conversation is never listed as needing a follow-up.
-    pub fn finish(mut self, why: CloseReason) -> Conversation {
+    pub fn finish(mut self, why: CloseReason) -> ImportedRecord {
         self.push(Actor::System, Audience::All, EventKind::Closed { why, verdict: None });
         while let Some(party) = self.present.keys().next().copied() {
             self.leave(party, Actor::System, LeaveReason::Closed, AfterLeave::Keep);
         }
         self.push(Actor::System, Audience::Staff, EventKind::Stopped { why: StopReason::Done });
-        Conversation { id: self.id, events: self.events }
+        ImportedRecord { id: self.id, events: self.events }
     }
 }

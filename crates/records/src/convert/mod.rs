@@ -19,7 +19,7 @@ use holdfast_conversation::contact::{Doubt, IdentifierKind, SharedNumbers};
 use holdfast_conversation::session::event::EventKind;
 use sha2::{Digest as _, Sha256};
 
-use crate::Conversation;
+use crate::ImportedRecord;
 use crate::archive::ArchiveError;
 
 /// The most unmapped agents, and shared customer numbers, that a summary names.
@@ -86,7 +86,7 @@ impl Summary {
         *self.dropped.entry(what).or_default() += 1;
     }
 
-    pub(crate) fn check_number(&mut self, conversation: &Conversation, shared: &mut SharedNumbers) {
+    pub(crate) fn check_number(&mut self, conversation: &ImportedRecord, shared: &mut SharedNumbers) {
         if let Some(EventKind::Created(init)) = conversation.events.first().map(|event| &event.what)
             && let Some((number, email)) = init.contact.get("customer").zip(init.contact.get("email"))
             && shared.add(&fold(number), &fold(email))

@@ -26,7 +26,7 @@ use holdfast_store::store::reading::{Proof, proof};
 use holdfast_store::store::rows::{ReadError, Rows, WriteError, WriteRejection};
 pub use import::Options;
 
-use crate::Conversation;
+use crate::ImportedRecord;
 
 /// The entries of one request that are read or imported at once.
 const CONCURRENT_ENTRIES: usize = 32;
@@ -92,13 +92,13 @@ impl Records {
         Ok(self.outline(session).await?.and_then(|outline| outline.file_name(id).cloned()))
     }
 
-    async fn outline(&self, session: SessionId) -> Result<Option<Conversation>, RecordsError> {
+    async fn outline(&self, session: SessionId) -> Result<Option<ImportedRecord>, RecordsError> {
         let journal = JournalId::Session(session);
         let Some(Proof::Record(head)) = proof(&*self.rows, &journal).await? else { return Ok(None) };
         Ok(stored::outline(&*self.rows, session, head.parts).await?)
     }
 
-    fn named_file(&self, conversation: &Conversation, id: FileId) -> Option<NamedFile> {
+    fn named_file(&self, conversation: &ImportedRecord, id: FileId) -> Option<NamedFile> {
         let (shared, _, bytes) = conversation.files().find(|(_, named, _)| *named == id)?;
         let center = self.router.center();
         let keep = |service: &str| center.services.get(service)?.files.as_ref()?.keep;

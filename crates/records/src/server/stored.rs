@@ -8,7 +8,7 @@ use holdfast_store::store::journal::{Unreadable, keys};
 use holdfast_store::store::reading::PartitionRows;
 use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
 
-use crate::Conversation;
+use crate::ImportedRecord;
 use crate::body::{JournalBody, Piece, StoredEvent};
 use crate::entry::ENTRY_BYTES;
 
@@ -61,7 +61,7 @@ pub(super) struct Part {
     pub value: Bytes,
     /// As a piece that is not the last.
     pub body: JournalBody,
-    pub decoded: Conversation,
+    pub decoded: ImportedRecord,
 }
 
 /// `None` if the part is missing or damaged.
@@ -81,17 +81,17 @@ pub(super) async fn part(
         let piece = Some(Piece { number, first: events.first()?.0, is_last: false });
         let events = events.into_iter().map(|(_, body)| body.into()).collect();
         let body = JournalBody { piece, ..JournalBody::new(id, events) };
-        Some(Part { value, decoded: Conversation::decode(&body).ok()?, body })
+        Some(Part { value, decoded: ImportedRecord::decode(&body).ok()?, body })
     }))
 }
 
-/// The [outline](Conversation::extend_outline) of a record; `None` if a part is missing or damaged.
+/// The [outline](ImportedRecord::extend_outline) of a record; `None` if a part is missing or damaged.
 pub(super) async fn outline(
     rows: &dyn Rows,
     id: SessionId,
     parts: u32,
-) -> Result<Option<Conversation>, ReadError> {
-    let mut outline = Conversation { id, events: Vec::new() };
+) -> Result<Option<ImportedRecord>, ReadError> {
+    let mut outline = ImportedRecord { id, events: Vec::new() };
     for number in 1..=parts {
         let Some(part) = part(rows, id, number).await? else { return Ok(None) };
         outline.extend_outline(part.decoded.events);

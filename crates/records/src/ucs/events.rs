@@ -13,7 +13,7 @@ use holdfast_conversation::session::event::{
 use super::contact::{identifier_kind, take_contact};
 use super::xml::{Body, Entry, Transcript};
 use super::{Dropped, Settings, Summary, session_id};
-use crate::Conversation;
+use crate::ImportedRecord;
 use crate::convert::journal::{Journal, split_text};
 use crate::convert::userdata::{Items, drop_secrets};
 
@@ -35,7 +35,7 @@ pub(super) fn conversation(
     columns: Items,
     settings: &Settings,
     summary: &mut Summary,
-) -> Conversation {
+) -> ImportedRecord {
     let Transcript { session, started, mut entries } = transcript;
     let is_customer = |entry: &Entry| matches!(&entry.body, Body::Party { user_type, .. } if role(user_type, false) == Role::Customer);
     let creator =

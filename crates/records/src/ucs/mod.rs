@@ -24,7 +24,7 @@ use self::source::{Found, Source};
 use crate::archive::{ArchiveError, ArchiveWriter, Origin, Render};
 use crate::convert::hashed_id;
 pub use crate::convert::{ConvertError, Dropped, Summary};
-use crate::{Conversation, Invalid};
+use crate::{ImportedRecord, Invalid};
 
 /// How transcripts are converted.
 #[derive(Clone, Debug, Default)]
@@ -88,11 +88,11 @@ pub fn session_id(genesys: &str) -> SessionId {
 pub fn convert_transcript(
     file: &[u8],
     settings: &Settings,
-) -> Result<(Conversation, Summary), TranscriptError> {
+) -> Result<(ImportedRecord, Summary), TranscriptError> {
     convert_found(Found { xml: xml::decode(file, settings.encoding)?, contact: BTreeMap::new() }, settings)
 }
 
-fn convert_found(found: Found, settings: &Settings) -> Result<(Conversation, Summary), TranscriptError> {
+fn convert_found(found: Found, settings: &Settings) -> Result<(ImportedRecord, Summary), TranscriptError> {
     let mut summary = Summary::default();
     found.xml.matches(char::REPLACEMENT_CHARACTER).for_each(|_| summary.count(Dropped::Characters));
     let transcript = xml::parse(&found.xml, &mut summary)?;

@@ -9,7 +9,7 @@ use holdfast_records::archive::{
     Archive, ArchiveError, ArchiveWriter, FileName, Filter, Origin, read_conversations,
 };
 use holdfast_records::entry::{Entry, Kind, Section};
-use holdfast_records::{Conversation, Invalid};
+use holdfast_records::{ImportedRecord, Invalid};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use tempfile::TempDir;
@@ -18,7 +18,7 @@ use tempfile::TempDir;
 pub const MARCH: Time = Time(1_772_625_600_000);
 pub const MONTH: u64 = 31 * 86_400_000;
 
-fn conversation(number: u8, at: Time, texts: &[String]) -> Conversation {
+fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
     let created = EventKind::Created(SessionInit {
         service: "support".into(),
         unit: "demo".into(),
@@ -42,10 +42,10 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> Conversation {
         masked: 0,
         what,
     };
-    Conversation { id: SessionId([number; 16]), events: kinds.zip(1..).map(event).collect() }
+    ImportedRecord { id: SessionId([number; 16]), events: kinds.zip(1..).map(event).collect() }
 }
 
-fn small(number: u8) -> Conversation {
+fn small(number: u8) -> ImportedRecord {
     conversation(number, MARCH, &[format!("Grüße\r\n{number} 😀")])
 }
 
@@ -54,7 +54,7 @@ fn render(event: &Event) -> serde_json::Result<String> {
 }
 
 /// The archive, and the file of March.
-fn write(conversations: &[Conversation]) -> (TempDir, PathBuf) {
+fn write(conversations: &[ImportedRecord]) -> (TempDir, PathBuf) {
     let directory = tempfile::tempdir().unwrap();
     let mut writer = ArchiveWriter::create(directory.path(), Origin::Converted).unwrap().rendering(render);
     conversations.iter().for_each(|conversation| writer.add(conversation).unwrap());

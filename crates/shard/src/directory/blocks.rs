@@ -1,7 +1,7 @@
 //! Blocks the contact of a conversation, or lifts its block. A retry sets the same state again.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::contact::{ContactError, Conversation, Written};
+use holdfast_conversation::contact::{ContactError, SessionFacts, Written};
 
 use super::{Attempt, Directory};
 
@@ -9,7 +9,7 @@ impl Directory {
     /// `until` is `None` to lift the block. A conversation that identifies nobody has no contact.
     pub(super) async fn block(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         until: Option<Time>,
         by: &str,
     ) -> Attempt<Written> {

@@ -4,7 +4,7 @@ use holdfast_base::types::{ContactId, SessionId};
 use holdfast_conversation::contact::coincidence::{StatedBy, is_stranger};
 use holdfast_conversation::contact::provenance::Supplied;
 use holdfast_conversation::contact::{
-    Contact, ContactError, Conversation, Edit, Identifier, IdentifierKind, Identify, Link, Policy, Profile,
+    Contact, ContactError, Edit, Identifier, IdentifierKind, Identify, Link, Policy, Profile, SessionFacts,
     Written, edit, matching,
 };
 
@@ -79,7 +79,7 @@ impl Directory {
         let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(false) };
         let recorded = reader.conversation(&head);
         let Supplied { identifiers, name } = link.visit(&recorded).supplied;
-        let conversation = Conversation { identifiers, name, ..recorded };
+        let conversation = SessionFacts { identifiers, name, ..recorded };
         let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         let current = reader.link(session).await?;
         let Some(link) = current.filter(|link| !link.verified && from.profile(link.contact).is_some()) else {
@@ -89,7 +89,7 @@ impl Directory {
     }
 
     /// The link then follows the address, as that of an open conversation does. A retry sets the same again.
-    pub(super) async fn set_reply_address(&self, recorded: &Conversation, address: &str) -> Attempt<Written> {
+    pub(super) async fn set_reply_address(&self, recorded: &SessionFacts, address: &str) -> Attempt<Written> {
         let link = self.services.contacts().link(recorded.session).await?;
         let parsed =
             Policy::new(&self.services.centers.current(), None).parse(IdentifierKind::Email, address);
@@ -99,7 +99,7 @@ impl Directory {
             if let Some(old) = identifiers.iter_mut().find(|old| !old.verified && old.is_comparable(&new)) {
                 *old = new;
             }
-            let conversation = Conversation { identifiers, name, ..recorded.clone() };
+            let conversation = SessionFacts { identifiers, name, ..recorded.clone() };
             Box::pin(self.identify(&Identify { conversation, inherits: None, tags: None, author: None }))
                 .await?;
         }
@@ -112,7 +112,7 @@ impl Directory {
     /// Links a conversation to the contact that its identifiers select, apart from the one that it leaves.
     async fn move_out(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         author: Option<&str>,
         old: Link,
         from: ContactId,
@@ -158,7 +158,7 @@ impl Directory {
     /// Whether the conversation would not have joined this contact with the identifiers that it has now.
     async fn is_mislinked(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: &Link,
         contact: &Contact,
     ) -> Attempt<bool> {

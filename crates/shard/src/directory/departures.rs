@@ -5,7 +5,7 @@ use holdfast_conversation::contact::provenance::Supplied;
 use holdfast_conversation::contact::scope::Scope;
 use holdfast_conversation::contact::withdrawal::Withdrawn;
 use holdfast_conversation::contact::{
-    Applied, Contact, ContactError, Conversation, EntryId, Identifier, Link, Note, Profile, Written, matching,
+    Applied, Contact, ContactError, EntryId, Identifier, Link, Note, Profile, SessionFacts, Written, matching,
 };
 use holdfast_store::store::contacts::rows;
 
@@ -18,7 +18,7 @@ impl Directory {
     pub(super) async fn relink(
         &self,
         scope: &Scope<'_>,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         target: Option<ContactId>,
         identifiers: &[Identifier],
         request: Applied,
@@ -77,7 +77,7 @@ impl Directory {
     async fn relink_target(
         &self,
         scope: &Scope<'_>,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         target: Option<ContactId>,
         identifiers: &[Identifier],
         request: Applied,
@@ -106,7 +106,7 @@ impl Directory {
     /// the writes stop.
     async fn replace_link(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         target: ContactId,
         request: Applied,
         is_by_person: bool,
@@ -175,7 +175,7 @@ impl Directory {
     }
 
     /// Removes a conversation's values from its profile, and then from its link, which stays until the erasure.
-    pub(super) async fn withdraw(&self, conversation: &Conversation) -> Attempt<()> {
+    pub(super) async fn withdraw(&self, conversation: &SessionFacts) -> Attempt<()> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
         let Some(link) = self.services.contacts().link(conversation.session).await? else { return Ok(()) };
         if let Some(_guard) = self.leave_profile(conversation, &link, true).await? {
@@ -185,7 +185,7 @@ impl Directory {
     }
 
     /// Removes the values that `redacted` lists from the conversation's profile, and then from its link.
-    pub(super) async fn redact(&self, redacted: &Conversation) -> Attempt<()> {
+    pub(super) async fn redact(&self, redacted: &SessionFacts) -> Attempt<()> {
         let reader = self.services.contacts();
         let session = redacted.session;
         let values = Supplied::by(redacted);
@@ -212,7 +212,7 @@ impl Directory {
     /// stored.
     pub(super) async fn leave_profile(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: &Link,
         is_erased: bool,
     ) -> Attempt<Option<Guard<'_>>> {
@@ -258,7 +258,7 @@ impl Directory {
     pub(super) async fn without(
         &self,
         contact: &Contact,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: &Link,
     ) -> Attempt<(Contact, Withdrawn)> {
         let reader = self.services.contacts();

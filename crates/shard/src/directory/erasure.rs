@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_conversation::contact::{
-    Contact, ContactErased, ContactErasure, ContactError, Conversation, EntryId, Link,
+    Contact, ContactErased, ContactErasure, ContactError, EntryId, Link, SessionFacts,
 };
 use holdfast_store::store::changes::{self, Change, ChangeState};
 use holdfast_store::store::contacts::keys::Subject;
@@ -115,7 +115,7 @@ impl Directory {
             let unit = row.unit.clone();
             let started = row.at;
             self.store_link(
-                &Conversation { session, unit, started, identifiers: Vec::new(), name: None },
+                &SessionFacts { session, unit, started, identifiers: Vec::new(), name: None },
                 own,
             )
             .await?;

@@ -2,7 +2,7 @@
 //! which replaces its earlier one of that kind.
 
 use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::{Contact, Conversation, Link};
+use holdfast_conversation::contact::{Contact, Link, SessionFacts};
 
 use super::{Attempt, Directory};
 
@@ -10,7 +10,7 @@ impl Directory {
     /// Returns the link, which then records the values as supplied. The caller has locked the session.
     pub(super) async fn add_late_values(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         mut link: Link,
         contact: &mut Contact,
     ) -> Attempt<Link> {

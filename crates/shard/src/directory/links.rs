@@ -4,7 +4,7 @@ use holdfast_base::types::{AgentId, ContactId, Disclosure, Previous, SessionId};
 use holdfast_conversation::contact::provenance::{Supplied, Visit};
 use holdfast_conversation::contact::scope::{self, Scope};
 use holdfast_conversation::contact::{
-    Applied, Contact, Conversation, Identification, IdentifierKind, Identify, Link, Profile, SharedNumbers,
+    Applied, Contact, Identification, IdentifierKind, Identify, Link, Profile, SessionFacts, SharedNumbers,
     limits,
 };
 use holdfast_conversation::session::Head;
@@ -70,7 +70,7 @@ impl Directory {
     /// remains its own contact or is erased. The caller has locked the session and its identifiers.
     pub(super) async fn ensure_link(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         inherits: Option<SessionId>,
         author: Option<&str>,
     ) -> Attempt<Option<(Link, Contact)>> {
@@ -111,7 +111,7 @@ impl Directory {
         Ok(Some((self.store_link(conversation, link).await?, contact)))
     }
 
-    pub(super) fn scope_of<'a>(&self, conversation: &'a Conversation, author: Option<&str>) -> Scope<'a> {
+    pub(super) fn scope_of<'a>(&self, conversation: &'a SessionFacts, author: Option<&str>) -> Scope<'a> {
         let center = self.services.centers.current();
         match author {
             Some(author) => Scope::of_author(&center, author, &conversation.unit),
@@ -129,7 +129,7 @@ impl Directory {
     /// Reads a link's contact, and rewrites any of the rows that an earlier epoch wrote.
     pub(super) async fn confirm_link(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         mut link: Link,
     ) -> Attempt<(Link, Contact)> {
         if self.is_earlier(link.stamp) {
@@ -150,7 +150,7 @@ impl Directory {
     /// identifiers originally selected.
     async fn inherit(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: &Link,
         request: Applied,
     ) -> Attempt<(Contact, bool)> {
@@ -186,7 +186,7 @@ impl Directory {
 
     pub(super) async fn identification(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: &Link,
         contact: &Contact,
     ) -> Attempt<Identification> {

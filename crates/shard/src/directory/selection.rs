@@ -6,7 +6,7 @@ use holdfast_conversation::contact::coincidence::{StatedBy, is_stranger};
 use holdfast_conversation::contact::provenance::{Supplied, Visit};
 use holdfast_conversation::contact::scope::Scope;
 use holdfast_conversation::contact::{
-    Applied, Contact, ContactError, Conversation, Decision, Identifier, Profile, disclosure, limits, matching,
+    Applied, Contact, ContactError, Decision, Identifier, Profile, SessionFacts, disclosure, limits, matching,
 };
 
 use super::{Attempt, Directory};
@@ -41,7 +41,7 @@ impl Directory {
     pub(super) async fn select_for(
         &self,
         scope: &Scope<'_>,
-        conversation: Option<&Conversation>,
+        conversation: Option<&SessionFacts>,
         identifiers: &[Identifier],
         request: Applied,
         fill: impl FnOnce(&mut Profile, bool) + Send,

@@ -5,7 +5,7 @@ use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::provenance::Supplied;
 use holdfast_conversation::contact::scope::Scope;
 use holdfast_conversation::contact::withdrawal::Departure;
-use holdfast_conversation::contact::{Contact, ContactErasure, Conversation, Identifier, Link, Profile};
+use holdfast_conversation::contact::{Contact, ContactErasure, Identifier, Link, Profile, SessionFacts};
 use holdfast_store::store::contacts::HistoryRow;
 
 use super::selection::Selection;
@@ -37,7 +37,7 @@ impl Directory {
             let added = contact.added_through(session, &visit.supplied);
             let Supplied { mut identifiers, name } = visit.supplied;
             identifiers.extend(added);
-            let mut conversation = Conversation { identifiers, name, ..reader.conversation(&head) };
+            let mut conversation = SessionFacts { identifiers, name, ..reader.conversation(&head) };
             if head.started < excluded_before {
                 let departure = reader.departure(&conversation, &link);
                 conversation.identifiers =
@@ -83,7 +83,7 @@ impl Directory {
     }
 
     /// Does nothing if the link has changed since it was read. The erasure then deletes the old history row.
-    async fn identify_again(&self, erased: &Contact, conversation: &Conversation, old: Link) -> Attempt<()> {
+    async fn identify_again(&self, erased: &Contact, conversation: &SessionFacts, old: Link) -> Attempt<()> {
         let session = conversation.session;
         let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         if self.services.contacts().link(session).await?.as_ref() != Some(&old) {

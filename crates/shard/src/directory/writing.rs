@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{ContactId, SessionId, Time};
-use holdfast_conversation::contact::{Contact, Conversation, Link, Profile};
+use holdfast_conversation::contact::{Contact, Link, Profile, SessionFacts};
 use holdfast_store::store::contacts::rows;
 use holdfast_store::store::journal::lists::{K_MAX, stamp};
 use holdfast_store::store::rows::{Batch, Mutation};
@@ -109,7 +109,7 @@ impl Directory {
     /// Like [`Self::store_link`], and then removes the conversation from the history of the profile that it left.
     pub(super) async fn store_moved_link(
         &self,
-        conversation: &Conversation,
+        conversation: &SessionFacts,
         link: Link,
         previous: Option<ContactId>,
     ) -> Attempt<Link> {
@@ -122,7 +122,7 @@ impl Directory {
 
     /// Stores a conversation's history row and then its link. `link.stamp` is that of the row that it
     /// replaces.
-    pub(super) async fn store_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<Link> {
+    pub(super) async fn store_link(&self, conversation: &SessionFacts, mut link: Link) -> Attempt<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
         self.write(vec![rows::put_conversation(conversation, &link)]).await;
         self.write(vec![rows::put_link(conversation.session, &link)]).await;

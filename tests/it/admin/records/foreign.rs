@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use holdfast_core::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
 use holdfast_core::types::{Audience, Seq, SessionId, Time};
-use holdfast_records::Conversation;
+use holdfast_records::ImportedRecord;
 use holdfast_records::archive::{ArchiveWriter, Origin};
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ use crate::support::{Customer, Node};
 const LONG_AGO: Time = Time(1_300_000_000_000);
 const CARD: &str = "oldword 4111 1111 1111 1111";
 
-fn conversation(id: SessionId, service: &str, texts: &[&str]) -> Conversation {
+fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord {
     let created = EventKind::Created(SessionInit {
         service: service.into(),
         unit: String::new(),
@@ -46,10 +46,10 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> Conversation {
         masked: 0,
         what,
     };
-    Conversation { id, events: kinds.zip(1..).map(event).collect() }
+    ImportedRecord { id, events: kinds.zip(1..).map(event).collect() }
 }
 
-fn write(archive: &Path, conversations: &[Conversation]) {
+fn write(archive: &Path, conversations: &[ImportedRecord]) {
     let mut writer = ArchiveWriter::create(archive, Origin::Converted).expect("an archive");
     conversations.iter().for_each(|conversation| writer.add(conversation).expect("a valid conversation"));
     writer.finish().expect("written");

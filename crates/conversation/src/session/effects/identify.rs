@@ -4,7 +4,7 @@ use holdfast_base::types::Seq;
 use holdfast_config::center::Center;
 
 use crate::contact::{
-    ChannelAddress, ContactTags, Conversation, Identification, Identifier, Identify, NAME_ATTRIBUTE, Policy,
+    ChannelAddress, ContactTags, Identification, Identifier, Identify, NAME_ATTRIBUTE, Policy, SessionFacts,
     signed,
 };
 use crate::session::Session;
@@ -64,7 +64,7 @@ impl Session {
     }
 
     /// The name or identifier that one of an event's `text_fields` supplies to a profile, if any.
-    pub(crate) fn supplied_by(&self, center: &Center, field: &str, text: &str) -> Option<Conversation> {
+    pub(crate) fn supplied_by(&self, center: &Center, field: &str, text: &str) -> Option<SessionFacts> {
         let attribute = match field.split_once('.') {
             Some(("contact", attribute)) => attribute,
             Some(("data", key)) => IDENTIFYING.iter().find(|(_, known)| *known == key)?.0,

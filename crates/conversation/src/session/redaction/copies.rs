@@ -10,7 +10,7 @@ use holdfast_config::center::{Center, templates};
 use serde_json::Value;
 
 use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, TEXT, may_hide};
-use crate::contact::Conversation;
+use crate::contact::SessionFacts;
 use crate::session::Session;
 use crate::session::event::{ActionStep, Actor, CharRange, Event, EventKind, MessageMeta, MessageRedacted};
 
@@ -147,7 +147,7 @@ impl<'a> CopyFinder<'a> {
 
     /// The names and identifiers that the contact directory may have read from the redacted texts.
     #[must_use]
-    pub fn contact_values(&self, center: &Center) -> Vec<Conversation> {
+    pub fn contact_values(&self, center: &Center) -> Vec<SessionFacts> {
         let values = self.fields.iter().filter_map(|(name, text)| self.state.supplied_by(center, name, text));
         values.collect()
     }

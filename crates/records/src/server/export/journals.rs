@@ -21,7 +21,7 @@ use crate::body::{AddressFlags, ErasedBody, JournalBody};
 use crate::entry::{Entry, Kind};
 use crate::server::stored::{self, Stored};
 use crate::server::{Records, RecordsError, entry_id};
-use crate::{Conversation, Invalid};
+use crate::{ImportedRecord, Invalid};
 
 /// A page has this many days of each of this many agents. An import takes one agent's days in order, so mixing
 /// agents lets it work on several at once.
@@ -57,7 +57,7 @@ impl Records {
             Stored::Unreadable(why) => return problem(&why),
             Stored::Record(events) => JournalBody { link, ..JournalBody::new(id, events) },
         };
-        let conversation = match Conversation::decode(&body) {
+        let conversation = match ImportedRecord::decode(&body) {
             Ok(conversation) => conversation,
             Err(why) => return problem(&why),
         };
@@ -68,7 +68,7 @@ impl Records {
     pub(super) async fn final_entry(
         &self,
         mut body: JournalBody,
-        conversation: &Conversation,
+        conversation: &ImportedRecord,
         head: &Head,
     ) -> Result<Entry, RecordsError> {
         let session = conversation.id;
@@ -91,7 +91,7 @@ impl Records {
     /// The flags of the customer's addresses. Their rows have hashed keys, so only a conversation leads to them.
     async fn address_flags(
         &self,
-        conversation: &Conversation,
+        conversation: &ImportedRecord,
         head: &Head,
     ) -> Result<Vec<AddressFlags>, RecordsError> {
         let Some(channel) = &head.channel else { return Ok(Vec::new()) };

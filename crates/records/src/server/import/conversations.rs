@@ -21,7 +21,7 @@ use crate::api::{EXPIRED, EntryResult, Outcome};
 use crate::body::{AddressFlags, JournalBody};
 use crate::conversation::{NAME_BYTES, encode};
 use crate::server::stored::{self, Stored};
-use crate::{Conversation, Invalid};
+use crate::{ImportedRecord, Invalid};
 
 /// Milliseconds by which an event may be ahead of this node's clock.
 const AHEAD: u64 = 86_400_000;
@@ -35,7 +35,7 @@ pub(super) const OTHER_EVENTS: &str = "this store has a conversation with its id
 
 impl Import<'_> {
     pub(super) async fn conversation(&self, body: JournalBody) -> Imported {
-        let mut conversation = Conversation::decode(&body).map_err(rejected)?;
+        let mut conversation = ImportedRecord::decode(&body).map_err(rejected)?;
         // An opt-out must be honored whatever becomes of the conversation.
         let has_new_flags = self.address_flags(&body.flags).await?;
         let mut result = match body.piece {
@@ -72,14 +72,14 @@ impl Import<'_> {
         Ok(result)
     }
 
-    async fn whole(&self, body: &JournalBody, conversation: &mut Conversation) -> Imported {
+    async fn whole(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> Imported {
         Ok(match stored::read(&*self.records.rows, &body.id).await? {
             Stored::Nothing => self.add_conversation(body, conversation).await?,
             Stored::Erased(_) => Outcome::Erased.into(),
             Stored::Unreadable(why) => Outcome::Conflict.because(format!("{UNREADABLE}: {why}")),
             Stored::Large => Outcome::Conflict.because(OTHER_EVENTS),
             Stored::Record(events) => {
-                match Conversation::decode(&JournalBody::new(body.id.clone(), events)) {
+                match ImportedRecord::decode(&JournalBody::new(body.id.clone(), events)) {
                     Ok(stored) => self.reconcile(conversation, stored).await?,
                     Err(_) => Outcome::Conflict.because(UNREADABLE),
                 }
@@ -99,7 +99,7 @@ impl Import<'_> {
     /// Lists the archive's files that this store lacks. An expired one is wanted only under a legal hold.
     async fn check_files(
         &self,
-        conversation: &Conversation,
+        conversation: &ImportedRecord,
         body: &JournalBody,
         result: &mut EntryResult,
     ) -> Result<(), Failure> {
@@ -127,7 +127,7 @@ impl Import<'_> {
     }
 
     /// The checks of a converted file's upload that need no content.
-    fn admit_file(&self, conversation: &Conversation, file: FileId) -> Result<(), String> {
+    fn admit_file(&self, conversation: &ImportedRecord, file: FileId) -> Result<(), String> {
         let store = self.records.files.as_ref().ok_or("the node has no file store")?;
         let service = creation(conversation).ok().and_then(|init| self.center.services.get(&init.service));
         let mut rules = FileRules::of(service.and_then(|service| service.files.as_ref()), false);
@@ -137,7 +137,7 @@ impl Import<'_> {
         admitted.map_err(|why| format!("{why}; see the service's `files`"))
     }
 
-    async fn add_conversation(&self, body: &JournalBody, conversation: &mut Conversation) -> Imported {
+    async fn add_conversation(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> Imported {
         let (events, masked) = self.adapt(body, conversation)?;
         let (session, state) = conversation.replay().map_err(rejected)?;
         let head = self.head_of(&session)?;
@@ -158,7 +158,7 @@ impl Import<'_> {
     pub(super) fn adapt(
         &self,
         body: &JournalBody,
-        conversation: &mut Conversation,
+        conversation: &mut ImportedRecord,
     ) -> Result<(Vec<Bytes>, bool), Failure> {
         let Some(EventKind::Created(init)) = conversation.events.first_mut().map(|event| &mut event.what)
         else {
@@ -187,7 +187,7 @@ impl Import<'_> {
         &self,
         service: &str,
         body: &JournalBody,
-        conversation: &mut Conversation,
+        conversation: &mut ImportedRecord,
     ) -> Result<(Vec<Bytes>, bool), Failure> {
         let masks = self.masks.get(service).zip(self.center.services.get(service));
         if self.options.mask && masks.is_none() {
@@ -214,7 +214,11 @@ impl Import<'_> {
     }
 
     /// Compares with the stored record, which then replaces `conversation`. Only a redaction is carried over.
-    pub(super) async fn reconcile(&self, conversation: &mut Conversation, stored: Conversation) -> Imported {
+    pub(super) async fn reconcile(
+        &self,
+        conversation: &mut ImportedRecord,
+        stored: ImportedRecord,
+    ) -> Imported {
         let Ok(difference) = difference::between(&conversation.events, &stored.events) else {
             return Ok(Outcome::Conflict.because(OTHER_EVENTS));
         };
@@ -300,7 +304,7 @@ fn merge_flags(stored: &mut StoredFlags, imported: &StoredFlags) {
     }
 }
 
-fn creation(conversation: &Conversation) -> Result<&SessionInit, Invalid> {
+fn creation(conversation: &ImportedRecord) -> Result<&SessionInit, Invalid> {
     match conversation.events.first().map(|event| &event.what) {
         Some(EventKind::Created(init)) => Ok(init),
         _ => Err(Invalid::Beginning),

@@ -11,7 +11,7 @@ use holdfast_store::store::reading::{self, Proof};
 
 use super::conversations::{OTHER_EVENTS, UNREADABLE};
 use super::{Failure, IN_USE, Import, Imported, rejected};
-use crate::Conversation;
+use crate::ImportedRecord;
 use crate::api::{EntryResult, Outcome};
 use crate::body::{JournalBody, Piece};
 use crate::conversation::Replay;
@@ -25,7 +25,7 @@ impl Import<'_> {
         &self,
         body: &JournalBody,
         piece: Piece,
-        conversation: &mut Conversation,
+        conversation: &mut ImportedRecord,
     ) -> Imported {
         let bytes: usize = body.events.iter().map(|event| event.bytes.len()).sum();
         if piece.number == 0 || !(1..=PART_BYTES).contains(&bytes) {
@@ -52,7 +52,12 @@ impl Import<'_> {
         Ok(result)
     }
 
-    async fn add_piece(&self, body: &JournalBody, piece: Piece, conversation: &mut Conversation) -> Imported {
+    async fn add_piece(
+        &self,
+        body: &JournalBody,
+        piece: Piece,
+        conversation: &mut ImportedRecord,
+    ) -> Imported {
         if !reading::heads(&*self.records.rows, &body.id).await?.cuts.is_empty() {
             return Ok(Outcome::Conflict.because(IN_USE));
         }
@@ -80,7 +85,7 @@ impl Import<'_> {
     }
 
     /// The head after the first piece. It counts as closed, so that retention removes an abandoned import.
-    fn provisional_head(&self, first: &Conversation) -> Result<Head, Failure> {
+    fn provisional_head(&self, first: &ImportedRecord) -> Result<Head, Failure> {
         let mut replay = Replay::new(first.id);
         replay.apply(&first.events).map_err(rejected)?;
         let head = self.head_of(&replay.session)?;
@@ -99,7 +104,7 @@ impl Import<'_> {
     async fn replay_pieces(
         &self,
         piece: Piece,
-        conversation: &mut Conversation,
+        conversation: &mut ImportedRecord,
     ) -> Result<(Head, RecordEnd), Failure> {
         let id = conversation.id;
         let last = std::mem::take(&mut conversation.events);

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience};
 use holdfast_conversation::session::event::{Actor, EventKind, Notice, SessionInit};
-use holdfast_records::Conversation;
+use holdfast_records::ImportedRecord;
 use holdfast_records::archive::read_conversations;
 use holdfast_records::chats::{self, Dropped, Report, Settings, session_id};
 use serde_json::{Value, json};
@@ -51,7 +51,7 @@ impl Folder {
         (report.unwrap(), errors)
     }
 
-    fn conversations(&self) -> Vec<Conversation> {
+    fn conversations(&self) -> Vec<ImportedRecord> {
         read_conversations(&self.path("out")).unwrap()
     }
 }
@@ -70,19 +70,19 @@ fn with(mut object: Value, key: &str, value: Value) -> Value {
 }
 
 #[track_caller]
-fn convert(chat: &Value) -> (Vec<Conversation>, Report) {
+fn convert(chat: &Value) -> (Vec<ImportedRecord>, Report) {
     let folder = Folder::new();
     let (report, errors) = folder.convert(chat.to_string());
     assert_eq!(errors, [""; 0]);
     (folder.conversations(), report)
 }
 
-fn init(conversation: &Conversation) -> &SessionInit {
+fn init(conversation: &ImportedRecord) -> &SessionInit {
     let EventKind::Created(init) = &conversation.events[0].what else { panic!("no creation") };
     init
 }
 
-fn texts(conversation: &Conversation) -> Vec<&str> {
+fn texts(conversation: &ImportedRecord) -> Vec<&str> {
     let texts = conversation.events.iter().filter_map(|event| match &event.what {
         EventKind::Message { text, .. } | EventKind::Note { text, .. } => Some(text.as_str()),
         _ => None,
@@ -91,7 +91,7 @@ fn texts(conversation: &Conversation) -> Vec<&str> {
 }
 
 /// Each assignment's agent and seconds.
-fn assignments(conversation: &Conversation) -> Vec<(&str, u64)> {
+fn assignments(conversation: &ImportedRecord) -> Vec<(&str, u64)> {
     let mut all = Vec::new();
     let mut since = conversation.events[0].at;
     for event in &conversation.events {

@@ -6,7 +6,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role};
 use holdfast_conversation::session::event::{Actor, CloseReason, EventKind, Notice, SessionInit};
 use holdfast_conversation::session::{Phase, Session};
-use holdfast_records::Conversation;
+use holdfast_records::ImportedRecord;
 use holdfast_records::ucs::{Dropped, Settings, Summary, convert_transcript, session_id};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
@@ -22,7 +22,7 @@ fn settings() -> Settings {
 }
 
 #[track_caller]
-fn convert(file: impl AsRef<[u8]>) -> (Conversation, Summary) {
+fn convert(file: impl AsRef<[u8]>) -> (ImportedRecord, Summary) {
     convert_transcript(file.as_ref(), &settings()).expect("the transcript is valid")
 }
 
@@ -37,13 +37,13 @@ fn transcript(events: &str) -> String {
     )
 }
 
-fn replay(conversation: &Conversation) -> Session {
+fn replay(conversation: &ImportedRecord) -> Session {
     let mut session = Session::new(conversation.id);
     conversation.events.iter().for_each(|event| session.apply(event));
     session
 }
 
-fn init(conversation: &Conversation) -> &SessionInit {
+fn init(conversation: &ImportedRecord) -> &SessionInit {
     let EventKind::Created(init) = &conversation.events[0].what else {
         panic!("it begins with its creation")
     };
@@ -51,7 +51,7 @@ fn init(conversation: &Conversation) -> &SessionInit {
 }
 
 /// The second, party, audience and text of each message.
-fn messages(conversation: &Conversation) -> Vec<(u64, Actor, Audience, &str)> {
+fn messages(conversation: &ImportedRecord) -> Vec<(u64, Actor, Audience, &str)> {
     let started = conversation.events[0].at;
     let messages = conversation.events.iter().filter_map(|event| match &event.what {
         EventKind::Message { text, .. } => {

@@ -3,14 +3,14 @@
 use std::fs;
 use std::path::Path;
 
-use holdfast_records::Conversation;
+use holdfast_records::ImportedRecord;
 use holdfast_records::archive::read_conversations;
 use holdfast_records::ucs::{self, Dropped, Summary};
 
 use super::{COMPACT, MODERN, convert, init, pairs, settings};
 
 /// The archive's conversations by start, the summary, and the errors.
-fn run(source: &Path) -> (Vec<Conversation>, Summary, Vec<String>) {
+fn run(source: &Path) -> (Vec<ImportedRecord>, Summary, Vec<String>) {
     let out = tempfile::tempdir().expect("a directory");
     let mut errors = Vec::new();
     let report = |place: &str, error: Option<&ucs::TranscriptError>| {

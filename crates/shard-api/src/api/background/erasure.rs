@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
-use holdfast_conversation::contact::{ContactErased, ContactErasure, Conversation};
+use holdfast_conversation::contact::{ContactErased, ContactErasure, SessionFacts};
 use holdfast_conversation::session::Head;
 use holdfast_store::store::erasure::{Marker, Stub};
 use holdfast_store::store::rows::{ReadError, Table};
@@ -53,7 +53,7 @@ pub trait Eraser: Send + Sync + 'static {
     fn stop(&self, session: SessionId) -> BoxFuture<Result<Stopped, RequestError>>;
 
     /// Removes from a conversation's contact what only that conversation supplied.
-    fn withdraw(&self, conversation: Conversation) -> BoxFuture<Result<(), DirectoryError>>;
+    fn withdraw(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>>;
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Rejection::SessionOpen` for a conversation that must be stopped first, and for an agent's current or

@@ -1,6 +1,6 @@
 //! Recovers the values that a conversation gave to its contact.
 
-use holdfast_conversation::contact::Conversation;
+use holdfast_conversation::contact::SessionFacts;
 use holdfast_conversation::contact::provenance::Supplied;
 use holdfast_conversation::session::event::Event;
 use holdfast_conversation::session::{Head, Session};
@@ -14,11 +14,11 @@ pub async fn supplied_by(
     source: &dyn JournalSource,
     reader: &ContactReader,
     head: &Head,
-) -> Result<Conversation, SourceError> {
+) -> Result<SessionFacts, SourceError> {
     let recorded = reader.conversation(head);
     let Some(link) = reader.link(head.id).await? else { return Ok(recorded) };
     if let Some(Supplied { identifiers, name }) = link.supplied {
-        return Ok(Conversation { identifiers, name, ..recorded });
+        return Ok(SessionFacts { identifiers, name, ..recorded });
     }
     match source.scan(head.id).await {
         Ok(Some(scan)) => {

@@ -7,7 +7,7 @@ use holdfast_base::codec::golden::assert_covers;
 use holdfast_base::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
 use holdfast_conversation::contact::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactRow,
-    ContactTags, Conversation, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome,
+    ContactTags, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome, SessionFacts,
     Written,
 };
 
@@ -20,9 +20,9 @@ fn identifiers() -> Vec<Identifier> {
     vec![Identifier::identity("shop", "sub-1")]
 }
 
-fn conversation() -> Conversation {
+fn conversation() -> SessionFacts {
     let name = Some("Kim".into());
-    Conversation { session: SESSION, unit: "main".into(), started: Time(9), identifiers: identifiers(), name }
+    SessionFacts { session: SESSION, unit: "main".into(), started: Time(9), identifiers: identifiers(), name }
 }
 
 fn changes() -> Vec<(&'static str, Change)> {

@@ -7,7 +7,7 @@ use std::pin::pin;
 use futures_util::future::{Either, select};
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_conversation::contact::{
-    Change, ChangeRequest, ContactRequest, Conversation, Edit, NewItem, Outcome,
+    Change, ChangeRequest, ContactRequest, Edit, NewItem, Outcome, SessionFacts,
 };
 use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::rows::doubles::Fault;
@@ -21,10 +21,10 @@ struct Setup {
     a: ContactId,
     b: ContactId,
     c: ContactId,
-    first: Conversation,
-    unlinked: Conversation,
+    first: SessionFacts,
+    unlinked: SessionFacts,
     /// Session 5, which has the address of `b`.
-    mistyped: Conversation,
+    mistyped: SessionFacts,
 }
 
 impl Setup {
@@ -121,7 +121,7 @@ fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
 fn an_interrupted_identification_is_completed() {
     for identifiers in [[email("d"), phone(1)], [email("c"), phone(2)]] {
         assert_retry_completes(|setup| {
-            ContactRequest::Identify(plain(Conversation {
+            ContactRequest::Identify(plain(SessionFacts {
                 identifiers: identifiers.to_vec(),
                 ..setup.unlinked.clone()
             }))
@@ -131,9 +131,9 @@ fn an_interrupted_identification_is_completed() {
 
 #[test]
 fn an_interrupted_correction_is_completed() {
-    let correct = |conversation: &Conversation, name| {
+    let correct = |conversation: &SessionFacts, name| {
         let identifiers = vec![email(name)];
-        ContactRequest::Identify(plain(Conversation { identifiers, ..conversation.clone() }))
+        ContactRequest::Identify(plain(SessionFacts { identifiers, ..conversation.clone() }))
     };
     assert_retry_completes(|setup| correct(&setup.first, "d"));
     for name in ["a", "d"] {

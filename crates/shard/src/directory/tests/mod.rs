@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_conversation::contact::{
-    Change, ChangeRequest, Contact, ContactRequest, Conversation, Identification, Identifier, IdentifierKind,
-    Identify, Written,
+    Change, ChangeRequest, Contact, ContactRequest, Identification, Identifier, IdentifierKind, Identify,
+    SessionFacts, Written,
 };
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::contacts::{DirectoryError, identification};
@@ -42,7 +42,7 @@ pub(crate) async fn identify(
     identification(router.send(request).await?.into_contact()?)
 }
 
-fn plain(conversation: Conversation) -> Identify {
+fn plain(conversation: SessionFacts) -> Identify {
     Identify { conversation, inherits: None, author: None, tags: None }
 }
 
@@ -94,12 +94,12 @@ impl Owner {
     }
 
     /// Creates a session, later than any before it, and describes it with these identifiers.
-    async fn conversation(&self, number: u64, identifiers: &[Identifier]) -> Conversation {
+    async fn conversation(&self, number: u64, identifiers: &[Identifier]) -> SessionFacts {
         self.clock.advance(10);
         self.node.create(session(number)).await.unwrap();
         let reader = self.node.router.contacts();
         let head = eventually(async || reader.head(session(number)).await.unwrap()).await;
-        Conversation { identifiers: identifiers.to_vec(), ..reader.conversation(&head) }
+        SessionFacts { identifiers: identifiers.to_vec(), ..reader.conversation(&head) }
     }
 
     async fn identify(&self, request: Identify) -> Identification {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use futures_util::future::join_all;
 use holdfast_base::types::{AgentId, ContactId, Seq, Time};
 use holdfast_conversation::contact::{
-    Change, ContactError, ContactTags, Conversation, Edit, Identifier, Identify, NewItem, Written,
+    Change, ContactError, ContactTags, Edit, Identifier, Identify, NewItem, SessionFacts, Written,
 };
 use holdfast_store::store::changes::{FeedScan, List, ListWalk, Subject};
 use holdfast_store::store::contacts::HistoryQuery;
@@ -115,7 +115,7 @@ fn previous_is_the_latest_served_conversation_of_the_unit() {
         for number in 2..=9 {
             let previous = owner.visit(number, &[email("a")]).await.previous.unwrap();
             assert_eq!((previous.session, previous.agent), (session(1), AgentId("ann".into())));
-            let elsewhere = Conversation {
+            let elsewhere = SessionFacts {
                 unit: "other".into(),
                 ..owner.conversation(100 + number, &[email("a")]).await
             };
@@ -145,7 +145,7 @@ fn a_verified_customer_learns_nothing_of_someone_who_typed_the_same_address() {
 fn a_flow_changes_tags_once_and_only_through_a_verified_link() {
     live(async {
         let owner = Owner::new().await;
-        let tagging = |conversation: &Conversation, tag: &str| Identify {
+        let tagging = |conversation: &SessionFacts, tag: &str| Identify {
             tags: Some(ContactTags { seq: Seq(5), add: vec![tag.into()], remove: Vec::new() }),
             ..plain(conversation.clone())
         };
@@ -249,7 +249,7 @@ fn a_name_is_found_in_all_of_its_partitions() {
         let mut ids = Vec::new();
         for number in 0..12 {
             let conversation = owner.conversation(number, &[phone(number)]).await;
-            let named = Conversation { name: Some("Kim Lee".into()), ..conversation };
+            let named = SessionFacts { name: Some("Kim Lee".into()), ..conversation };
             ids.push(owner.identify(plain(named)).await.contact);
         }
         ids.sort();

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
 use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId};
-use holdfast_conversation::contact::{ContactErased, ContactErasure, ContactRequest, Conversation};
+use holdfast_conversation::contact::{ContactErased, ContactErasure, ContactRequest, SessionFacts};
 use holdfast_conversation::session::Head;
 use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::Actor;
@@ -138,7 +138,7 @@ impl Eraser for NodeEraser {
         Box::pin(self.clone().stop_and_archive(session))
     }
 
-    fn withdraw(&self, conversation: Conversation) -> BoxFuture<Result<(), DirectoryError>> {
+    fn withdraw(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>> {
         let eraser = self.clone();
         Box::pin(async move { eraser.ask_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_audit::{Class, Entry, Outcome, restore};
 use holdfast_base::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
-use holdfast_conversation::contact::{Conversation, Profile};
+use holdfast_conversation::contact::{Profile, SessionFacts};
 use holdfast_reports::{Dimension, Quarter};
 use holdfast_shard_api::{dated_workbin_rows, record_month};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
@@ -150,7 +150,7 @@ fn contacts() -> (u64, u64) {
     let mut named = Sizes::default();
     let session = SessionId([7; 16]);
     let name = Some("Kim".to_owned());
-    let first = Conversation { session, unit: UNIT.into(), started: MARCH, identifiers: Vec::new(), name };
+    let first = SessionFacts { session, unit: UNIT.into(), started: MARCH, identifiers: Vec::new(), name };
     for (id, count) in ids(CONTACTS) {
         let profile = Profile { id: ContactId(id), ..Profile::of_conversation(&first) };
         all.add(&contact_rows::put_listed(&profile, MARCH), count);

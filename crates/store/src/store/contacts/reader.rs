@@ -10,7 +10,7 @@ use holdfast_base::codec::{self, Store};
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::{
-    Contact, Conversation, EntryId, Item, Link, Note, Policy, Profile, limits,
+    Contact, EntryId, Item, Link, Note, Policy, Profile, SessionFacts, limits,
 };
 use holdfast_conversation::session::Head;
 
@@ -165,7 +165,7 @@ impl ContactReader {
 
     /// Extracts the details that the contact directory needs from a conversation's head.
     #[must_use]
-    pub fn conversation(&self, head: &Head) -> Conversation {
+    pub fn conversation(&self, head: &Head) -> SessionFacts {
         let policy = Policy::new(&self.center, Some(&head.service));
         policy.conversation((head.id, &head.unit, head.started), &head.contact, head.identity.as_deref())
     }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
-use holdfast_conversation::contact::{Conversation, EntryId, Item, Link, Note, Profile, Year};
+use holdfast_conversation::contact::{EntryId, Item, Link, Note, Profile, SessionFacts, Year};
 
 use super::keys::{self, Subject};
 use crate::store::changes;
@@ -142,14 +142,14 @@ fn put_history(contact: ContactId, (at, subject): (Time, Subject), unit: &str, s
 
 /// Adds a conversation to the history of the contact that it is linked to.
 #[must_use]
-pub fn put_conversation(conversation: &Conversation, link: &Link) -> Mutation {
+pub fn put_conversation(conversation: &SessionFacts, link: &Link) -> Mutation {
     let entry = (conversation.started, Subject::Conversation(conversation.session));
     put_history(link.contact, entry, &conversation.unit, link.stamp)
 }
 
 /// Removes a conversation from the history of a contact that it was linked to.
 #[must_use]
-pub fn delete_conversation(conversation: &Conversation, contact: ContactId, stamp: u64) -> Mutation {
+pub fn delete_conversation(conversation: &SessionFacts, contact: ContactId, stamp: u64) -> Mutation {
     let entry = keys::history_entry(conversation.started, Subject::Conversation(conversation.session));
     delete(keys::history(contact, Year::of(conversation.started)), entry, stamp)
 }

@@ -7,7 +7,7 @@ use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_conversation::contact::disclosure::TagSource;
 use holdfast_conversation::contact::provenance::{Supplied, Visit};
 use holdfast_conversation::contact::{
-    Applied, Conversation, Decision, EntryId, Identifier, Item, Link, Member, Note, Profile,
+    Applied, Decision, EntryId, Identifier, Item, Link, Member, Note, Profile, SessionFacts,
 };
 
 use super::{Backfill, Hasher, keys, rows};
@@ -55,7 +55,7 @@ fn rows_match_their_golden_lines() {
     let requests = vec![Applied { id: 1, content: 2, decision }];
     let identifiers = vec![identity.clone()];
     let conversation =
-        Conversation { session: SESSION, unit: unit(), started: AT, identifiers, name: Some("Kim".into()) };
+        SessionFacts { session: SESSION, unit: unit(), started: AT, identifiers, name: Some("Kim".into()) };
     let profile = Profile {
         id,
         stamp: 9,

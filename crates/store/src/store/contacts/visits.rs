@@ -9,7 +9,7 @@ use holdfast_base::types::{ContactId, SessionId};
 use holdfast_conversation::contact::provenance::{Supplied, Visit};
 use holdfast_conversation::contact::withdrawal::Departure;
 use holdfast_conversation::contact::{
-    Contact, Conversation, Identifier, IdentifierKind, Link, Profile, limits,
+    Contact, Identifier, IdentifierKind, Link, Profile, SessionFacts, limits,
 };
 use holdfast_conversation::session::Head;
 
@@ -65,7 +65,7 @@ impl ContactReader {
     }
 
     /// Describes the removal of a conversation from its linked profile.
-    pub fn departure(&self, conversation: &Conversation, link: &Link) -> Departure {
+    pub fn departure(&self, conversation: &SessionFacts, link: &Link) -> Departure {
         let is_untracked = link.supplied.is_none() || link.contact == ContactId::from(conversation.session);
         let untracked = is_untracked.then(|| self.hasher.identification(conversation.session));
         Departure { visit: link.visit(conversation), untracked }
@@ -75,7 +75,7 @@ impl ContactReader {
     pub async fn without(
         &self,
         mut contact: Contact,
-        excluded: &[Conversation],
+        excluded: &[SessionFacts],
     ) -> Result<Contact, ReadError> {
         let sessions: Vec<SessionId> = excluded.iter().map(|conversation| conversation.session).collect();
         let mut departures: BTreeMap<ContactId, Vec<Departure>> = BTreeMap::new();

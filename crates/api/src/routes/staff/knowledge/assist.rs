@@ -24,7 +24,7 @@ use utoipa::ToSchema;
 
 use super::problem;
 use crate::http::{Body, meter};
-use crate::policy::{ApiState, Caller, Conversation, Permission, Session};
+use crate::policy::{ApiState, Caller, Permission, Session, SessionPermit};
 use crate::resource::{Routes, handlers};
 use crate::routes::RouteState;
 
@@ -48,7 +48,7 @@ impl Default for AssistLimit {
 
 /// A conversation that the caller may read, and whose service has `assist`.
 struct Assisted {
-    conversation: Conversation,
+    conversation: SessionPermit,
     knowledge: Arc<Knowledge>,
     center: Arc<Center>,
     masks: ModelMasks,

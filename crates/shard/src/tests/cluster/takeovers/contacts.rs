@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
 
 use futures_util::future::{join, join_all};
 use holdfast_base::types::{ContactId, Time};
-use holdfast_conversation::contact::{Contact, Conversation, Identifier, Identify, matching};
+use holdfast_conversation::contact::{Contact, Identifier, Identify, SessionFacts, matching};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_shard_api::api::place::shard_of_directory;
@@ -36,7 +36,7 @@ async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
     let session = session(number);
     let unit = "demo".into();
     let identifiers = identifiers(number);
-    let conversation = Conversation { session, unit, started: Time(number), identifiers, name: None };
+    let conversation = SessionFacts { session, unit, started: Time(number), identifiers, name: None };
     loop {
         match identify(
             router,

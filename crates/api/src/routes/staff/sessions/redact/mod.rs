@@ -11,7 +11,7 @@ use axum::Json;
 use axum::extract::RawPathParams;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::contact::Conversation;
+use holdfast_conversation::contact::SessionFacts;
 use holdfast_conversation::session::Rejection;
 use holdfast_conversation::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest};
@@ -194,7 +194,7 @@ struct Plan {
     /// The selected text goes last, because a retry needs it to find the remaining copies.
     steps: Vec<Planned>,
     has_too_many_copies: bool,
-    profile_values: Vec<Conversation>,
+    profile_values: Vec<SessionFacts>,
     inheritable: Vec<Inheritable>,
 }
 
