@@ -34,11 +34,11 @@ const ANY: &str = ".KEY";
 
 /// The parameters of each route, from its OpenAPI description.
 #[derive(Debug, Default)]
-pub struct Known(pub BTreeMap<String, Vec<String>>);
+pub struct RouteParams(pub BTreeMap<String, Vec<String>>);
 
 /// A parameter's value, decoded in two ways because a `+` may mean a literal plus or a space.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Given {
+pub struct ParamValue {
     /// The value with `+` kept as a literal plus.
     pub typed: String,
     /// The value with `+` decoded as a space, as in an HTML form.
@@ -52,9 +52,9 @@ struct Ignored(Arc<Mutex<BTreeSet<String>>>);
 /// The query parameters of a request.
 #[derive(Clone, Debug, Default)]
 pub struct Params {
-    given: Vec<(String, Given)>,
+    given: Vec<(String, ParamValue)>,
     /// The values that a later one of the same name replaced.
-    replaced: Vec<(String, Given)>,
+    replaced: Vec<(String, ParamValue)>,
     ignored: Ignored,
 }
 
@@ -78,7 +78,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
         let route = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
-        let known = parts.extensions.get::<Arc<Known>>().and_then(|known| known.0.get(route));
+        let known = parts.extensions.get::<Arc<RouteParams>>().and_then(|known| known.0.get(route));
         let query = parts.uri.query().unwrap_or_default();
         let ignored = parts.extensions.get::<Ignored>().cloned().unwrap_or_default();
         let params = Self { ignored, ..Self::default() }.with(query, known.map_or(&[], Vec::as_slice))?;
@@ -110,7 +110,7 @@ impl Params {
         let typed = form_urlencoded::parse(pluses.as_bytes());
         for ((name, typed), (_, form)) in typed.zip(form_urlencoded::parse(query.as_bytes())) {
             if let Some(name) = resolve(known, &name) {
-                self.add(name, Given { typed: typed.into_owned(), form: form.into_owned() });
+                self.add(name, ParamValue { typed: typed.into_owned(), form: form.into_owned() });
             } else if let Some(meant) = near_miss(known, &name).filter(|_| !typed.is_empty()) {
                 let name = shown(&name);
                 let all = known.join(", ");
@@ -124,7 +124,7 @@ impl Params {
     }
 
     /// The last value wins, unless it is empty.
-    fn add(&mut self, name: String, given: Given) {
+    fn add(&mut self, name: String, given: ParamValue) {
         match self.given.iter().position(|(known, _)| *known == name) {
             None => self.given.push((name, given)),
             Some(at) if given.typed.is_empty() || self.given[at].1 == given => {}
@@ -145,7 +145,7 @@ impl Params {
 
     /// A parameter's value, even if it is empty.
     #[must_use]
-    pub fn given(&self, name: &str) -> Option<&Given> {
+    pub fn given(&self, name: &str) -> Option<&ParamValue> {
         self.given.iter().find(|(known, _)| known == name).map(|(_, given)| given)
     }
 
@@ -171,7 +171,7 @@ impl Params {
     }
 
     /// All parameters whose names have this prefix, with the rest of the name. Empty values are included.
-    pub fn below(&self, prefix: &str) -> impl Iterator<Item = (&str, &Given)> {
+    pub fn below(&self, prefix: &str) -> impl Iterator<Item = (&str, &ParamValue)> {
         self.given.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
     }
 

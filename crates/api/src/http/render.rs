@@ -5,7 +5,7 @@ use holdfast_outbound::json::frames::{CustomerServerFrame, StaffServerFrame};
 
 /// Frames that wait for the next flush.
 #[derive(Debug, Default)]
-pub struct Out {
+pub struct FrameBuffer {
     /// The serialized frames, in order.
     pub frames: Vec<Message>,
 }
@@ -20,7 +20,7 @@ pub(crate) fn serialize(frame: &StaffServerFrame<'_>) -> Option<Utf8Bytes> {
     Utf8Bytes::try_from(buffer).ok()
 }
 
-impl Out {
+impl FrameBuffer {
     /// Adds a frame that both sockets carry.
     pub fn push(&mut self, frame: CustomerServerFrame<'_>) {
         self.push_staff(&StaffServerFrame::Common(frame));

@@ -267,7 +267,7 @@ const FIRST_CHARS: usize = 300;
 
 /// The details of a session that are shown with an offer.
 #[derive(Debug)]
-pub struct About {
+pub struct OfferedSession {
     summary: Summary,
     /// When the customer's wait began.
     since: Option<Time>,
@@ -323,7 +323,7 @@ impl Invited {
     }
 }
 
-impl About {
+impl OfferedSession {
     /// Builds the details from the session's summary and from `pages`, which hold the session's first and
     /// latest events. For a consultation, `request` is the `ConsultRequested` event.
     #[must_use]
@@ -361,7 +361,11 @@ impl About {
 /// An offer as clients see it. If `about` is `None`, the offer has only the fields from the agent's journal,
 /// and no details of the session.
 #[must_use]
-pub fn offer<'a>(reservation: ReservationId, held: &'a Held, about: Option<&About>) -> OfferDetails<'a> {
+pub fn offer<'a>(
+    reservation: ReservationId,
+    held: &'a Held,
+    about: Option<&OfferedSession>,
+) -> OfferDetails<'a> {
     let invitation = about.and_then(|about| about.invitation.as_ref());
     // Even if the consult request could not be read, the offer must not look like an ordinary assignment.
     let default_mode = matches!(held.terms.purpose, Purpose::Consult(_)).then_some(ConsultMode::Consult);

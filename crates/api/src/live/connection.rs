@@ -23,7 +23,7 @@ use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal};
 
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
-use super::jobs::{self, Done, Jobs};
+use super::jobs::{self, FinishedJob, Jobs};
 use super::seldom::Seldom;
 use super::socket::{self, End};
 use super::watches::Subscriptions;
@@ -31,8 +31,8 @@ use crate::auth::grant::Grant;
 use crate::auth::renewal::Renewal;
 use crate::http::mailbox::Inbox;
 use crate::http::meter::{Sent, Socket as Counted};
-use crate::http::render::Out;
-use crate::policy::access::Lapse;
+use crate::http::render::FrameBuffer;
+use crate::policy::access::LapseReason;
 use crate::policy::audit::EVENTS_READ;
 use crate::policy::recipient::Recipient;
 use crate::policy::request::actor_name;
@@ -104,7 +104,7 @@ impl std::fmt::Debug for AtWork {
 
 /// A pending request.
 #[derive(Debug)]
-pub struct Asked {
+pub struct PendingRequest {
     /// Matches the response to this request.
     pub tag: u64,
     pub session: SessionId,
@@ -127,23 +127,23 @@ pub struct Connection {
     pub(super) state: Arc<ApiState>,
     pub(super) peer: Peer,
     pub(super) mailbox: Mailbox,
-    pub(super) asked: VecDeque<Asked>,
+    pub(super) asked: VecDeque<PendingRequest>,
     pub(super) next_tag: u64,
     pub(super) watches: Subscriptions,
     pub(super) jobs: Jobs,
     /// Deferred frames from the client. Each frame waits until the server has sent the stored events of the
     /// frame's session, so that no response overtakes an older event.
     pub(super) held: VecDeque<Utf8Bytes>,
-    pub(super) out: Out,
+    pub(super) out: FrameBuffer,
     pub(super) malformed: u32,
-    pub(super) leaving: Leaving,
+    pub(super) leaving: ShutdownStage,
     /// The configuration under which the peer's grant was last checked.
     granted_under: Weak<Center>,
 }
 
 /// A socket's stage in the node's shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Leaving {
+pub(super) enum ShutdownStage {
     /// The node is not shutting down.
     No,
     /// The node is draining, and this client waits for its turn to be told to reconnect.
@@ -156,11 +156,11 @@ pub(super) enum Leaving {
 
 enum Turn {
     Delivery(Delivery),
-    Done(Box<Done>),
+    Done(Box<FinishedJob>),
     Frame(Option<Result<Message, axum::Error>>),
     Timer,
     /// The staff member's credential is no longer valid, or their rights have changed.
-    Lapsed(Lapse),
+    Lapsed(LapseReason),
     Leaving,
     Stopping,
 }
@@ -170,14 +170,14 @@ struct RareTurns<'a> {
     leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     timer: BoxFuture<()>,
-    lapsed: BoxFuture<Lapse>,
+    lapsed: BoxFuture<LapseReason>,
 }
 
 impl RareTurns<'_> {
-    fn poll(&mut self, cx: &mut Context<'_>, leaving: Leaving) -> Poll<Turn> {
-        if leaving == Leaving::No && self.leaving.as_mut().poll(cx).is_ready() {
+    fn poll(&mut self, cx: &mut Context<'_>, leaving: ShutdownStage) -> Poll<Turn> {
+        if leaving == ShutdownStage::No && self.leaving.as_mut().poll(cx).is_ready() {
             Poll::Ready(Turn::Leaving)
-        } else if leaving < Leaving::Stopping && self.stopping.as_mut().poll(cx).is_ready() {
+        } else if leaving < ShutdownStage::Stopping && self.stopping.as_mut().poll(cx).is_ready() {
             Poll::Ready(Turn::Stopping)
         } else if self.timer.as_mut().poll(cx).is_ready() {
             Poll::Ready(Turn::Timer)
@@ -209,9 +209,9 @@ pub fn serve(
             watches: Subscriptions::default(),
             jobs: Jobs::new(),
             held: VecDeque::new(),
-            out: Out::default(),
+            out: FrameBuffer::default(),
             malformed: 0,
-            leaving: Leaving::No,
+            leaving: ShutdownStage::No,
             granted_under: Weak::new(),
         };
         connection.begin(first);
@@ -292,7 +292,7 @@ impl Connection {
     }
 
     /// Completes when the staff member's credential becomes invalid or their rights change.
-    fn lapsed(&self) -> BoxFuture<Lapse> {
+    fn lapsed(&self) -> BoxFuture<LapseReason> {
         match self.peer.grant.clone() {
             Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.state))),
             None => Box::pin(std::future::pending()),
@@ -309,10 +309,10 @@ impl Connection {
             Turn::Delivery(first) => self.drain(first, inbox),
             Turn::Done(done) => self.done(*done),
             Turn::Frame(frame) => self.message(frame),
-            Turn::Lapsed(Lapse::Ended) => Err(End::Token),
+            Turn::Lapsed(LapseReason::Ended) => Err(End::Token),
             // The client reconnects and gets its new rights.
-            Turn::Lapsed(Lapse::Changed) => Err(End::Resume),
-            Turn::Leaving => self.leave(Leaving::Soon),
+            Turn::Lapsed(LapseReason::Changed) => Err(End::Resume),
+            Turn::Leaving => self.leave(ShutdownStage::Soon),
             Turn::Stopping => self.stop(),
             Turn::Timer => self.tick(silent),
         }
@@ -333,7 +333,9 @@ impl Connection {
 
     /// Whether to read frames from the client now.
     fn reads(&self) -> bool {
-        self.leaving < Leaving::Stopping && self.held.len() < HELD_FRAMES && self.asked.len() < IN_FLIGHT
+        self.leaving < ShutdownStage::Stopping
+            && self.held.len() < HELD_FRAMES
+            && self.asked.len() < IN_FLIGHT
     }
 
     fn check_open(&self) -> Result<(), End> {
@@ -341,7 +343,7 @@ impl Connection {
             crate::http::meter::shed("slow_reader");
             return Err(End::Resume);
         }
-        let done = self.leaving == Leaving::Stopping && self.asked.is_empty();
+        let done = self.leaving == ShutdownStage::Stopping && self.asked.is_empty();
         if done { Err(End::Resume) } else { Ok(()) }
     }
 
@@ -362,13 +364,13 @@ impl Connection {
     /// gets no responses, so it closes the socket at once.
     fn stop(&mut self) -> Result<(), End> {
         let isolated = !self.state.streams.stopping.is_cancelled();
-        if isolated { Err(End::Resume) } else { self.leave(Leaving::Stopping) }
+        if isolated { Err(End::Resume) } else { self.leave(ShutdownStage::Stopping) }
     }
 
     /// Advances to the next stage of the shutdown.
-    fn leave(&mut self, to: Leaving) -> Result<(), End> {
+    fn leave(&mut self, to: ShutdownStage) -> Result<(), End> {
         self.leaving = to;
-        if to == Leaving::GoodbyeSent {
+        if to == ShutdownStage::GoodbyeSent {
             self.out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: GOODBYE_WITHIN } });
         }
         Ok(())
@@ -378,13 +380,13 @@ impl Connection {
     /// tick is due at the next ping or at the token's expiry, whichever comes first.
     fn pause(&self) -> Duration {
         match self.leaving {
-            Leaving::No => {}
-            Leaving::Soon => {
+            ShutdownStage::No => {}
+            ShutdownStage::Soon => {
                 let runtime = &*self.state.runtime;
                 return self.state.streams.sockets.until_turn(runtime, runtime.random());
             }
-            Leaving::GoodbyeSent => return Duration::from_millis(GOODBYE_WITHIN),
-            Leaving::Stopping => return Duration::from_millis(CLOSE_WITHIN),
+            ShutdownStage::GoodbyeSent => return Duration::from_millis(GOODBYE_WITHIN),
+            ShutdownStage::Stopping => return Duration::from_millis(CLOSE_WITHIN),
         }
         let left =
             self.peer.expires.map(|expires| expires.since(self.state.runtime.now_without_jumps()).max(1));
@@ -393,10 +395,10 @@ impl Connection {
 
     fn tick(&mut self, silent: u64) -> Result<(), End> {
         match self.leaving {
-            Leaving::No => {}
-            Leaving::Soon => return self.leave(Leaving::GoodbyeSent),
-            Leaving::GoodbyeSent => return self.leave(Leaving::Stopping),
-            Leaving::Stopping => return Err(End::Resume),
+            ShutdownStage::No => {}
+            ShutdownStage::Soon => return self.leave(ShutdownStage::GoodbyeSent),
+            ShutdownStage::GoodbyeSent => return self.leave(ShutdownStage::Stopping),
+            ShutdownStage::Stopping => return Err(End::Resume),
         }
         if silent >= SILENT_AFTER - PING_EVERY / 2 {
             return Err(End::Gone);
@@ -431,8 +433,8 @@ impl Connection {
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
         if self.watches.begin(session, from, 0) {
             if self.is_staff() {
-                // The audit outcome is `Requested` instead of `Done`, because the session's owner has not
-                // checked access yet.
+                // The audit outcome is `Requested` instead of `FinishedJob`, because the session's owner has
+                // not checked access yet.
                 let event = Event::new(actor_name(&self.peer.principal.by), EVENTS_READ).object(session);
                 self.state.audit_hourly(&event, Outcome::Requested);
             }

@@ -16,9 +16,9 @@ use holdfast_outbound::json::responses::{Shown, Written};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
 
-use super::agent_side::{About, Follows, offer};
-use super::connection::{Connection, Leaving};
-use super::jobs::{self, Done};
+use super::agent_side::{Follows, OfferedSession, offer};
+use super::connection::{Connection, ShutdownStage};
+use super::jobs::{self, FinishedJob};
 use super::socket::End;
 use crate::policy::Rights;
 
@@ -63,7 +63,9 @@ impl Connection {
             }
             Delivery::AgentEnded => match self.state.resubscribe_delay(0) {
                 Duration::ZERO => self.attach_agent(),
-                delay => self.jobs.push(Box::pin(self.state.runtime.sleep(delay).map(|()| Done::AgentDue))),
+                delay => {
+                    self.jobs.push(Box::pin(self.state.runtime.sleep(delay).map(|()| FinishedJob::AgentDue)))
+                }
             },
         }
         Ok(())
@@ -130,7 +132,7 @@ impl Connection {
         let Some(watch) = self.watches.get(session) else {
             return Ok(());
         };
-        if resume && self.leaving == Leaving::Stopping {
+        if resume && self.leaving == ShutdownStage::Stopping {
             return Err(End::Resume);
         }
         if resume {
@@ -153,14 +155,14 @@ impl Connection {
         match self.state.resubscribe_delay(moved) {
             Duration::ZERO => self.attach(session, last, tries),
             wait => {
-                watch.rests = true;
+                watch.is_delayed = true;
                 jobs::delay(&self.jobs, &self.state, session, wait);
             }
         }
     }
 
     /// Subscribes to the session again once the delay that `resume` imposed has elapsed.
-    pub(super) fn rested(&mut self, session: SessionId) {
+    pub(super) fn resubscribe(&mut self, session: SessionId) {
         if self.watches.ends_delay(session)
             && let Some(watch) = self.watches.get(session)
         {
@@ -181,23 +183,23 @@ impl Connection {
         Ok(())
     }
 
-    pub(super) fn done(&mut self, done: Done) -> Result<(), End> {
+    pub(super) fn done(&mut self, done: FinishedJob) -> Result<(), End> {
         match done {
-            Done::Attached(session, result) => self.attached(session, result)?,
-            Done::Page(session, result) => self.page(session, result)?,
-            Done::Rested(session) => self.rested(session),
-            Done::AgentDue => self.attach_agent(),
-            Done::Hurried => {}
-            Done::Completed(tag, result) => self.answer(tag, result),
-            Done::Board(number, seen) => self.board_seen(number, seen),
-            Done::Followed(followed, summary) => self.agent_seen(followed, summary),
-            Done::Offer(reservation, about) => self.offer(reservation, about.as_deref()),
-            Done::Agent(result) => self.agent(result)?,
-            Done::AgentAsked(id, Ok(receipt)) => {
+            FinishedJob::Attached(session, result) => self.attached(session, result)?,
+            FinishedJob::Page(session, result) => self.page(session, result)?,
+            FinishedJob::Rested(session) => self.resubscribe(session),
+            FinishedJob::AgentDue => self.attach_agent(),
+            FinishedJob::Hurried => {}
+            FinishedJob::Completed(tag, result) => self.answer(tag, result),
+            FinishedJob::Board(number, seen) => self.board_seen(number, seen),
+            FinishedJob::Followed(followed, summary) => self.agent_seen(followed, summary),
+            FinishedJob::Offer(reservation, about) => self.offer(reservation, about.as_deref()),
+            FinishedJob::Agent(result) => self.agent(result)?,
+            FinishedJob::AgentAsked(id, Ok(receipt)) => {
                 let ack = Written::new(&id, None, &receipt);
                 self.out.push(CustomerServerFrame::Ack { ack });
             }
-            Done::AgentAsked(id, Err(error)) => self.reject(Some(&id), None, &error.into()),
+            FinishedJob::AgentAsked(id, Err(error)) => self.reject(Some(&id), None, &error.into()),
         }
         self.release()
     }
@@ -329,7 +331,7 @@ impl Connection {
         Ok(())
     }
 
-    fn offer(&mut self, reservation: ReservationId, about: Option<&About>) {
+    fn offer(&mut self, reservation: ReservationId, about: Option<&OfferedSession>) {
         let held = self.peer.agent.as_ref().and_then(|at| at.side.held(reservation));
         if let Some(held) =
             held.filter(|held| held.stage == holdfast_conversation::agent::event::Stage::Offered)

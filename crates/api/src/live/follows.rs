@@ -78,16 +78,19 @@ impl Follows {
 }
 
 /// The target of a subscription: `board` or `agent:ann`.
-enum What {
+enum FollowTarget {
     Board,
     Agent(AgentId),
 }
 
-fn what(frame: &Frame<'_>) -> Result<What, Problem> {
+fn what(frame: &Frame<'_>) -> Result<FollowTarget, Problem> {
     let wants = || Problem::malformed("what", "`what` must be `board` or an agent, such as `agent:ann`.");
     match frame.what.as_deref().ok_or_else(wants)? {
-        "board" => Ok(What::Board),
-        other => other.strip_prefix("agent:").map(|name| What::Agent(AgentId(fold(name)))).ok_or_else(wants),
+        "board" => Ok(FollowTarget::Board),
+        other => other
+            .strip_prefix("agent:")
+            .map(|name| FollowTarget::Agent(AgentId(fold(name))))
+            .ok_or_else(wants),
     }
 }
 
@@ -99,13 +102,13 @@ impl Connection {
         at.follows.number += 1;
         let number = at.follows.number;
         match what {
-            What::Board => {
+            FollowTarget::Board => {
                 let event = Event::new(actor_name(&self.peer.principal.by), "record_list").object("board");
                 self.state.audit_hourly(&event, Outcome::Done);
                 at.follows.board = Some(Board { number, parts: frame.parts.clone(), shown: None });
                 jobs::board(&self.jobs, number, at.board.overview(), true);
             }
-            What::Agent(agent) => {
+            FollowTarget::Agent(agent) => {
                 let center = at.roster.center();
                 let rights = Rights::new(&center, &self.peer.principal);
                 rights.require(Permission::Monitor)?;
@@ -129,8 +132,8 @@ impl Connection {
         let what = what(frame)?;
         let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
         match what {
-            What::Board => at.follows.board = None,
-            What::Agent(agent) => {
+            FollowTarget::Board => at.follows.board = None,
+            FollowTarget::Agent(agent) => {
                 let followed = at.follows.agents.remove(&agent);
                 for (session, joined) in followed.into_iter().flat_map(|followed| followed.sessions) {
                     self.part(&agent, session, joined);

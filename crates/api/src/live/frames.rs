@@ -11,7 +11,7 @@ use holdfast_outbound::json::acts;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{CustomerServerFrame, Frame, Op};
 
-use super::connection::{Asked, Connection};
+use super::connection::{Connection, PendingRequest};
 use super::jobs;
 use super::socket::End;
 use crate::acts::{ACTS, join_act, lookup, parse_frame, require_writer};
@@ -43,7 +43,7 @@ impl Connection {
     /// and one with a waiting frame goes first.
     fn hold(&mut self, session: SessionId, text: Utf8Bytes) {
         if self.watches.hurries(session) {
-            self.rested(session);
+            self.resubscribe(session);
             jobs::prioritize(&self.jobs, &self.state, self.peer.principal.clone(), session);
         }
         self.held.push_back(text);
@@ -207,7 +207,7 @@ impl Connection {
         let sent = Sent::begin(&self.state.runtime).with_id(id);
         let request = ActRequest { by: self.peer.principal.by.clone(), id: id.clone(), after, act };
         let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
-        self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, pending, sent });
+        self.asked.push_back(PendingRequest { tag, session, id: id.clone(), watch, follows, pending, sent });
         self.state.sessions().submit(
             self.peer.principal.clone(),
             session,

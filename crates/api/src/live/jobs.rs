@@ -18,7 +18,7 @@ use holdfast_shard_api::api::{
 };
 use holdfast_store::runtime::{oneshot, watch};
 
-use super::agent_side::About;
+use super::agent_side::OfferedSession;
 use super::connection::AtWork;
 use crate::http::paging;
 use crate::http::unread::Account;
@@ -30,11 +30,11 @@ const FOLLOW_EVERY: Duration = Duration::from_secs(1);
 const BEGINNING: usize = 50;
 
 /// The jobs of one connection.
-pub type Jobs = FuturesUnordered<Pin<Box<dyn Future<Output = Done> + Send>>>;
+pub type Jobs = FuturesUnordered<Pin<Box<dyn Future<Output = FinishedJob> + Send>>>;
 
 /// A finished job.
 #[derive(Debug)]
-pub enum Done {
+pub enum FinishedJob {
     /// The result of [`attach`].
     Attached(SessionId, Result<Seq, RequestError>),
     /// A fetched page.
@@ -48,7 +48,7 @@ pub enum Done {
     /// The result of [`meet_demand`], with the tag of the original request.
     Completed(u64, Result<Receipt, RequestError>),
     /// The details of an offer.
-    Offer(ReservationId, Option<Box<About>>),
+    Offer(ReservationId, Option<Box<OfferedSession>>),
     /// The board subscription with this number may have an update.
     Board(u64, watch::Receiver<Seen>),
     /// A followed agent's subscription number, id and state. The state is `None` if the read failed.
@@ -74,9 +74,9 @@ pub fn attach(
             state.runtime.sleep(Duration::from_millis(50 << tries.min(6))).await;
         }
         if let Err(error) = admit_reader(&state, &principal, session).await {
-            return Done::Attached(session, Err(error));
+            return FinishedJob::Attached(session, Err(error));
         }
-        Done::Attached(session, state.sessions().attach(principal, session, from, mailbox).await)
+        FinishedJob::Attached(session, state.sessions().attach(principal, session, from, mailbox).await)
     }));
 }
 
@@ -95,7 +95,7 @@ pub fn page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, session: Ses
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
             drop(sender.send((page, charge)));
         }));
-        Done::Page(session, fetched.await.map_or(Err(RequestError::Closing), |(page, _)| page))
+        FinishedJob::Page(session, fetched.await.map_or(Err(RequestError::Closing), |(page, _)| page))
     }));
 }
 
@@ -104,7 +104,7 @@ pub fn delay(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait_for: D
     let over = state.runtime.sleep(wait_for);
     jobs.push(Box::pin(async move {
         over.await;
-        Done::Rested(session)
+        FinishedJob::Rested(session)
     }));
 }
 
@@ -114,7 +114,7 @@ pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, principal: Principal, sess
     let asked = state.sessions().summary(principal, session);
     jobs.push(Box::pin(async move {
         let _ = asked.await;
-        Done::Hurried
+        FinishedJob::Hurried
     }));
 }
 
@@ -128,7 +128,7 @@ pub fn meet_demand(
     demand: Demand,
 ) {
     let completed = state.sessions().complete(principal, session, request, demand);
-    jobs.push(Box::pin(async move { Done::Completed(tag, completed.await) }));
+    jobs.push(Box::pin(async move { FinishedJob::Completed(tag, completed.await) }));
 }
 
 /// Fetches the details of an offer.
@@ -140,7 +140,7 @@ pub fn offer(
     reservation: ReservationId,
 ) {
     let about = about(Arc::clone(state), principal, session, purpose);
-    jobs.push(Box::pin(async move { Done::Offer(reservation, about.await.map(Box::new)) }));
+    jobs.push(Box::pin(async move { FinishedJob::Offer(reservation, about.await.map(Box::new)) }));
 }
 
 /// Reads the details that an offer shows: the session's state and its first events.
@@ -149,7 +149,7 @@ pub async fn about(
     principal: Principal,
     session: SessionId,
     purpose: Purpose,
-) -> Option<About> {
+) -> Option<OfferedSession> {
     let request = match purpose {
         Purpose::Consult(seq) => {
             state.sessions().page(principal.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
@@ -167,7 +167,7 @@ pub async fn about(
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
         pages.extend(state.sessions().page(principal, session, from, BEGINNING).await.ok());
     }
-    Some(About::new(summary, &pages, request.as_deref()))
+    Some(OfferedSession::new(summary, &pages, request.as_deref()))
 }
 
 /// Waits for an update of the board. If `is_first` is set and the board already has a value, the job finishes
@@ -178,7 +178,7 @@ pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first
             // `changed` cannot fail, because the watch channel's sender lives as long as the node.
             let _ = seen.changed().await;
         }
-        Done::Board(number, seen)
+        FinishedJob::Board(number, seen)
     }));
 }
 
@@ -187,7 +187,7 @@ pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Se
     jobs.push(Box::pin(async move {
         pause.await;
         let _ = seen.changed().await;
-        Done::Board(number, seen)
+        FinishedJob::Board(number, seen)
     }));
 }
 
@@ -200,14 +200,14 @@ pub fn followed(jobs: &Jobs, state: &Arc<ApiState>, at: &AtWork, whom: (u64, Age
             pause.await;
         }
         let summary = roster.agent(whom.1.clone()).await.ok();
-        Done::Followed(whom, summary)
+        FinishedJob::Followed(whom, summary)
     }));
 }
 
 /// Sends a request to the agent's own journal.
 pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
     let wait = at.roster.ask_agent(at.side.agent.clone(), id.clone(), act);
-    jobs.push(Box::pin(async move { Done::AgentAsked(id, wait.await) }));
+    jobs.push(Box::pin(async move { FinishedJob::AgentAsked(id, wait.await) }));
 }
 
 /// Attaches to the agent's own journal. A device that was signed out for inactivity is signed in again,
@@ -217,5 +217,7 @@ pub fn attach_agent(jobs: &Jobs, state: &Arc<ApiState>, at: &AtWork, mailbox: Ma
     let roster = at.roster.clone();
     let agent = at.side.agent.clone();
     let device = at.side.device.clone();
-    jobs.push(Box::pin(async move { Done::Agent(roster.present(&state, agent, device, mailbox).await) }));
+    jobs.push(Box::pin(
+        async move { FinishedJob::Agent(roster.present(&state, agent, device, mailbox).await) },
+    ));
 }

@@ -12,7 +12,7 @@ use holdfast_shard_api::api::AgentSummary;
 
 use super::agent_side::{AgentSide, Follows};
 use super::watches::Subscriptions;
-use crate::http::render::Out;
+use crate::http::render::FrameBuffer;
 
 const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);
@@ -161,7 +161,7 @@ fn a_watch_delivers_each_seq_once_and_watches_are_bounded() {
 
 #[test]
 fn frames_are_queued_in_order() {
-    let mut out = Out::default();
+    let mut out = FrameBuffer::default();
     out.push(CustomerServerFrame::Pong { pong: true });
     out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: 1 } });
     let texts: Vec<_> = out.frames.drain(..).map(|frame| frame.into_text().unwrap().to_string()).collect();

@@ -18,7 +18,7 @@ pub struct Watch {
     /// Whether a request is waiting for it to catch up.
     pub hurried: bool,
     /// Whether its attach is delayed, so that active sessions resume first.
-    pub rests: bool,
+    pub is_delayed: bool,
     /// The monotonic time of its last event; 0 if it had none.
     pub moved: u64,
     /// Consecutive failed attaches.
@@ -41,7 +41,7 @@ impl Subscriptions {
             last: from,
             catching: true,
             hurried: false,
-            rests: false,
+            is_delayed: false,
             moved: now,
             tries: 0,
             ending: false,
@@ -103,7 +103,7 @@ impl Subscriptions {
 
     /// Ends the delay of a session's attach, and returns whether it was delayed.
     pub fn ends_delay(&mut self, session: SessionId) -> bool {
-        self.0.get_mut(&session).is_some_and(|watch| std::mem::take(&mut watch.rests))
+        self.0.get_mut(&session).is_some_and(|watch| std::mem::take(&mut watch.is_delayed))
     }
 
     /// Ends a watch.

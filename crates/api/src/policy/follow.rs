@@ -16,7 +16,7 @@ use crate::http::paging;
 
 /// An update from a followed session.
 #[derive(Debug)]
-pub enum News {
+pub enum SessionUpdate {
     /// Events in order.
     Events(Vec<Arc<Event>>),
     /// A typing indicator.
@@ -59,14 +59,14 @@ impl Follower {
     }
 
     /// Waits for the next update.
-    pub async fn next(&mut self) -> Result<News, RequestError> {
+    pub async fn next(&mut self) -> Result<SessionUpdate, RequestError> {
         loop {
             if !self.attached {
                 let state = Arc::clone(&self.state);
                 let news = tokio::select! {
                     news = self.catch_up() => news?,
                     // This node is stopping or isolated, so no response will arrive.
-                    () = state.streams.ended() => Some(News::Ended { resume: true }),
+                    () = state.streams.ended() => Some(SessionUpdate::Ended { resume: true }),
                 };
                 if let Some(news) = news {
                     return Ok(news);
@@ -82,7 +82,7 @@ impl Follower {
                 },
             };
             let Some(delivery) = delivery else {
-                return Ok(News::Ended { resume: true });
+                return Ok(SessionUpdate::Ended { resume: true });
             };
             if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.state.streams.has_ended() {
                 // The owner has changed. Subscribe at the new owner.
@@ -95,7 +95,7 @@ impl Follower {
         }
     }
 
-    async fn catch_up(&mut self) -> Result<Option<News>, RequestError> {
+    async fn catch_up(&mut self) -> Result<Option<SessionUpdate>, RequestError> {
         let router = self.state.sessions();
         let over = match router
             .attach(self.principal.clone(), self.session, self.last, self.mailbox.clone())
@@ -117,12 +117,12 @@ impl Follower {
         let page = paging::fit(page);
         self.last = self.last.max(page.next);
         if !page.events.is_empty() {
-            return Ok(Some(News::Events(page.events)));
+            return Ok(Some(SessionUpdate::Events(page.events)));
         }
-        Ok((over && !page.more).then_some(News::Ended { resume: false }))
+        Ok((over && !page.more).then_some(SessionUpdate::Ended { resume: false }))
     }
 
-    fn take(&mut self, delivery: Delivery) -> Option<News> {
+    fn take(&mut self, delivery: Delivery) -> Option<SessionUpdate> {
         match delivery {
             Delivery::Event { event, .. } => {
                 let mut events = Vec::new();
@@ -140,12 +140,12 @@ impl Follower {
                         Err(_) => break,
                     }
                 }
-                (!events.is_empty()).then_some(News::Events(events))
+                (!events.is_empty()).then_some(SessionUpdate::Events(events))
             }
             Delivery::Typing { party, agent, on, preview, .. } => {
-                agent.is_none().then_some(News::Typing { party, on, preview })
+                agent.is_none().then_some(SessionUpdate::Typing { party, on, preview })
             }
-            Delivery::Ended { resume, .. } => Some(News::Ended { resume }),
+            Delivery::Ended { resume, .. } => Some(SessionUpdate::Ended { resume }),
             Delivery::Answer { .. }
             | Delivery::Original { .. }
             | Delivery::Agent(_)

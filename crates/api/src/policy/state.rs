@@ -34,7 +34,7 @@ use crate::auth::token::{Claim, Signer};
 use crate::http::address::Proxies;
 use crate::http::drain::StaggeredClose;
 use crate::http::pacer::Pacer;
-use crate::responses::Latest;
+use crate::responses::ResponsesCache;
 
 /// The lifetime of a customer's token in an asynchronous service, in milliseconds.
 const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
@@ -74,7 +74,7 @@ pub struct ApiState {
     /// The trusted proxies.
     pub proxies: Proxies,
     /// The active standard responses.
-    pub responses: Latest,
+    pub responses: ResponsesCache,
     /// The knowledge articles. Set only on a node, not on an edge.
     pub knowledge: OnceLock<Arc<Knowledge>>,
     /// Ends long-lived connections when the node stops.
@@ -133,7 +133,7 @@ impl ApiState {
             attempts: Attempts::default(),
             creations: Creations::new(bounds),
             proxies,
-            responses: Latest::default(),
+            responses: ResponsesCache::default(),
             knowledge: OnceLock::new(),
             streams: Streams::default(),
             files,

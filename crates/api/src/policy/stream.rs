@@ -19,7 +19,7 @@ use holdfast_outbound::json::responses::session::PageJson;
 use holdfast_shard_api::api::{BoxFuture, EventPage, Principal, RequestError};
 
 use super::access::expiry;
-use super::follow::{Follower, News};
+use super::follow::{Follower, SessionUpdate};
 use super::recipient::Recipient;
 use super::{ApiState, client_page};
 use crate::http::unread::{self, Charge};
@@ -125,9 +125,9 @@ async fn poll(
 async fn next_events(follower: &mut Follower) -> Result<Vec<Arc<Event>>, RequestError> {
     loop {
         match follower.next().await? {
-            News::Typing { .. } => {}
-            News::Events(events) => return Ok(events),
-            News::Ended { .. } => return Ok(Vec::new()),
+            SessionUpdate::Typing { .. } => {}
+            SessionUpdate::Events(events) => return Ok(events),
+            SessionUpdate::Ended { .. } => return Ok(Vec::new()),
         }
     }
 }
@@ -154,7 +154,7 @@ fn sse(
 type Frame = Result<SseEvent, std::convert::Infallible>;
 
 /// A frame that waits for the earlier ones of its burst.
-type Queued = (SseEvent, Charge);
+type QueuedFrame = (SseEvent, Charge);
 
 /// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
 type Source = (Arc<ApiState>, Follower, Option<u128>, BoxFuture<()>);
@@ -182,41 +182,41 @@ fn frames(
             news = follower.next() => news,
         };
         if let Some(recipient) =
-            recipient.filter(|_| matches!(news, Ok(News::Events(_) | News::Typing { .. })))
+            recipient.filter(|_| matches!(news, Ok(SessionUpdate::Events(_) | SessionUpdate::Typing { .. })))
             && let Err(problem) = Box::pin(recipient.check(&api)).await
         {
             return Some((vec![refused(&problem)], None));
         }
         let proceed = |burst, follower| Some((burst, Some((api, follower, turn, deadline))));
         match news {
-            Ok(News::Events(events)) => {
+            Ok(SessionUpdate::Events(events)) => {
                 proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)
             }
-            Ok(News::Typing { party, on, preview }) => {
+            Ok(SessionUpdate::Typing { party, on, preview }) => {
                 let typing = TypingIndicator { party: party.0, agent: None, on, preview: preview.as_deref() };
                 proceed(vec![sse_event(&StreamPayload::Typing(typing))], follower)
             }
-            Ok(News::Ended { resume }) => Some((vec![ended(resume)], None)),
+            Ok(SessionUpdate::Ended { resume }) => Some((vec![ended(resume)], None)),
             Err(error) => Some((vec![refused(&error.into())], None)),
         }
     })
-    .flat_map(|burst: Vec<Queued>| stream::iter(burst.into_iter().map(|(frame, _)| Ok(frame))))
+    .flat_map(|burst: Vec<QueuedFrame>| stream::iter(burst.into_iter().map(|(frame, _)| Ok(frame))))
 }
 
-fn frame(event: &Event, staff: bool) -> Queued {
+fn frame(event: &Event, staff: bool) -> QueuedFrame {
     let (frame, charge) = sse_event(&StreamPayload::Event(EventJson::new(event, staff)));
     (frame.id(event.seq.0.to_string()), charge)
 }
 
-fn ended(resume: bool) -> Queued {
+fn ended(resume: bool) -> QueuedFrame {
     sse_event(&StreamPayload::Ended(StreamEnd { resume }))
 }
 
-fn refused(problem: &Problem) -> Queued {
+fn refused(problem: &Problem) -> QueuedFrame {
     sse_event(&StreamPayload::Refused(problem.into()))
 }
 
-fn sse_event(payload: &StreamPayload<'_>) -> Queued {
+fn sse_event(payload: &StreamPayload<'_>) -> QueuedFrame {
     // JSON has no raw line breaks, so the data is always one line.
     let data = serde_json::to_string(payload).unwrap_or_default();
     let name = match payload {

@@ -77,14 +77,14 @@ pub fn removal_warning(old: usize, new: usize) -> Option<String> {
 
 /// Caches the parsed responses of the document's active version.
 #[derive(Debug, Default)]
-pub struct Latest {
+pub struct ResponsesCache {
     parsed: ArcSwap<(u64, Responses)>,
     /// The responses whose rendering failure has been logged for this version. Each failure is logged only
     /// once, because the agent's desk lists responses on every keystroke.
     logged: Mutex<BTreeSet<String>>,
 }
 
-impl Latest {
+impl ResponsesCache {
     /// The parsed responses of a document. If parsing fails, the previous responses stay active. Parsing can
     /// fail for a document that a later release wrote.
     pub fn of(&self, document: &Document) -> Arc<(u64, Responses)> {

@@ -17,7 +17,7 @@ use utoipa_axum::router::OpenApiRouter;
 use super::{admin, customer, staff};
 use crate::acts;
 use crate::http::Surface;
-use crate::http::params::{Known, report_ignored};
+use crate::http::params::{RouteParams, report_ignored};
 use crate::policy::ApiState;
 
 /// The name of this API's error schema in the ops listener's document, which has another `Problem`.
@@ -95,7 +95,7 @@ fn check_parameters(router: Router<Arc<ApiState>>, document: &OpenApi) -> Router
 }
 
 /// The query parameters of every `GET` route, for detecting misspelled ones.
-fn query_parameters(document: &OpenApi) -> Known {
+fn query_parameters(document: &OpenApi) -> RouteParams {
     let query = |parameter: &RefOr<Parameter>| match parameter {
         RefOr::T(parameter) if parameter.parameter_in == ParameterIn::Query => Some(parameter.name.clone()),
         RefOr::T(_) | RefOr::Ref(_) => None,
@@ -104,7 +104,7 @@ fn query_parameters(document: &OpenApi) -> Known {
         let parameters = item.get.iter().flat_map(|operation| operation.parameters.iter().flatten());
         parameters.filter_map(query).collect()
     };
-    Known(document.paths.paths.iter().map(|(path, item)| (path.clone(), of(item))).collect())
+    RouteParams(document.paths.paths.iter().map(|(path, item)| (path.clone(), of(item))).collect())
 }
 
 /// Splits the routes of any API into a router and a document. The caller adds the schema `Problem`.

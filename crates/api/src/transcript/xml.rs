@@ -58,7 +58,7 @@ impl Xml {
     }
 
     fn element(&mut self, xml: &mut Out<'_>, event: &Event, staff: bool) -> io::Result<()> {
-        let common = Common::new(event, self.started);
+        let common = CommonAttributes::new(event, self.started);
         if let EventKind::MessageDeleted(deleted) = &event.what {
             let name = if deleted.retracted { "message-retracted" } else { "message-unsent" };
             let data = [("message-event".into(), deleted.seq.to_string())].into();
@@ -130,7 +130,7 @@ impl Xml {
 }
 
 /// The attributes that every element has.
-struct Common {
+struct CommonAttributes {
     by: Option<PartyId>,
     shift: u64,
     visibility: &'static str,
@@ -138,7 +138,7 @@ struct Common {
     event: u64,
 }
 
-impl Common {
+impl CommonAttributes {
     fn new(event: &Event, started: Time) -> Self {
         let (visibility, receiver) = match event.audience {
             Audience::All | Audience::Nobody => ("ALL", None),
@@ -192,7 +192,7 @@ fn visible(init: &SessionInit, staff: bool) -> BTreeMap<String, String> {
 
 fn new_party(
     xml: &mut Out<'_>,
-    common: &Common,
+    common: &CommonAttributes,
     party: &Party,
     extra: (bool, &BTreeMap<String, String>),
 ) -> io::Result<()> {
@@ -247,7 +247,7 @@ fn items(xml: &mut Out<'_>, data: &BTreeMap<String, String>) -> io::Result<()> {
     Ok(())
 }
 
-fn notice(xml: &mut Out<'_>, common: &Common, notice: &Notice) -> io::Result<()> {
+fn notice(xml: &mut Out<'_>, common: &CommonAttributes, notice: &Notice) -> io::Result<()> {
     let (kind, text, data) = match notice {
         Notice::Url(url) => ("USER_PUSHED_URL", url.as_str(), BTreeMap::new()),
         Notice::Custom { name, data } => {
@@ -269,7 +269,7 @@ fn notice(xml: &mut Out<'_>, common: &Common, notice: &Notice) -> io::Result<()>
 
 fn party_left(
     xml: &mut Out<'_>,
-    common: &Common,
+    common: &CommonAttributes,
     party: PartyId,
     why: (LeaveReason, AfterLeave),
 ) -> io::Result<()> {

@@ -16,7 +16,7 @@ use futures_util::{StreamExt as _, stream};
 use holdfast_outbound::json::errors::{Code, Problem};
 use http_body::{Frame, SizeHint};
 
-use super::Lapse;
+use super::LapseReason;
 use crate::auth::grant::Grant;
 use crate::policy::{ApiState, authenticate};
 
@@ -55,10 +55,10 @@ async fn read(state: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: N
         }
         match admit(&mut parts, state).await {
             Some(current) => grant = current,
-            None => return rejection(Lapse::Ended).into_response(),
+            None => return rejection(LapseReason::Ended).into_response(),
         }
     }
-    rejection(Lapse::Changed).into_response()
+    rejection(LapseReason::Changed).into_response()
 }
 
 /// A client cannot keep a right by sending the headers early and the body late.
@@ -74,10 +74,10 @@ async fn write(state: &Arc<ApiState>, grant: Grant, request: Request, next: Next
     }
 }
 
-fn rejection(lapse: Lapse) -> Problem {
+fn rejection(lapse: LapseReason) -> Problem {
     match lapse {
-        Lapse::Ended => Code::TokenExpired.into(),
-        Lapse::Changed => Problem {
+        LapseReason::Ended => Code::TokenExpired.into(),
+        LapseReason::Changed => Problem {
             detail: "Your roles or units changed during the request. Send it again.".into(),
             ..Problem::retry_after(Code::Busy, 100)
         },
@@ -91,13 +91,13 @@ pub fn guard_response(state: &Arc<ApiState>, grant: Grant, response: Response) -
         return response;
     }
     let is_sse = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind == "text/event-stream");
-    let last = move |lapse: Lapse| -> Result<Bytes, BoxError> {
+    let last = move |lapse: LapseReason| -> Result<Bytes, BoxError> {
         match lapse {
             _ if !is_sse => Err(lapse.into()),
-            Lapse::Ended => {
+            LapseReason::Ended => {
                 Ok(format!("event: refused\ndata: {}\n\n", serde_json::to_string(&rejection(lapse))?).into())
             }
-            Lapse::Changed => Ok(Bytes::from_static(b"event: ended\ndata: {\"resume\":true}\n\n")),
+            LapseReason::Changed => Ok(Bytes::from_static(b"event: ended\ndata: {\"resume\":true}\n\n")),
         }
     };
     response.map(|body| guard(state, grant, body, last))
@@ -108,7 +108,7 @@ fn guard(
     api: &Arc<ApiState>,
     grant: Grant,
     body: Body,
-    last: impl FnOnce(Lapse) -> Result<Bytes, BoxError> + Send + 'static,
+    last: impl FnOnce(LapseReason) -> Result<Bytes, BoxError> + Send + 'static,
 ) -> Body {
     let left = body.size_hint().exact();
     let lapsed = Box::pin(grant.clone().lapsed(Arc::clone(api)));

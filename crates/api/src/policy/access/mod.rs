@@ -53,7 +53,7 @@ impl Holder {
 
 /// Why a grant is no longer valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Lapse {
+pub enum LapseReason {
     /// The credential has expired, or was revoked or removed.
     #[error("the credential is no longer valid")]
     Ended,
@@ -82,19 +82,19 @@ impl Grant {
     }
 
     /// Whether the grant is still valid.
-    pub fn check(&self, state: &ApiState) -> Result<(), Lapse> {
+    pub fn check(&self, state: &ApiState) -> Result<(), LapseReason> {
         if self.expires.is_some_and(|expires| expires <= state.runtime.now_without_jumps()) {
-            return Err(Lapse::Ended);
+            return Err(LapseReason::Ended);
         }
-        let principal = self.holder.principal(state).ok_or(Lapse::Ended)?;
+        let principal = self.holder.principal(state).ok_or(LapseReason::Ended)?;
         let rights = fingerprint(&principal.roles, &principal.units);
         let is_current = self.rights == rights || self.rights == !rights && state.center().has_team_reading();
-        if is_current { Ok(()) } else { Err(Lapse::Changed) }
+        if is_current { Ok(()) } else { Err(LapseReason::Changed) }
     }
 
     /// Like [`Self::check`], but cheap enough for every frame of a socket. `passed` remembers the configuration
     /// of the last success; until that changes, only an expiry or a revocation can end the grant.
-    pub(crate) fn recheck(&self, state: &ApiState, passed: &mut Weak<Center>) -> Result<(), Lapse> {
+    pub(crate) fn recheck(&self, state: &ApiState, passed: &mut Weak<Center>) -> Result<(), LapseReason> {
         let center = state.center();
         if passed.as_ptr() != Arc::as_ptr(&center) || self.expires.is_some() || self.holder.is_revoked(state)
         {
@@ -105,8 +105,8 @@ impl Grant {
     }
 
     /// Completes when the grant is no longer valid.
-    pub async fn lapsed(self, state: Arc<ApiState>) -> Lapse {
-        let Some(access) = state.sessions().access() else { return Lapse::Ended };
+    pub async fn lapsed(self, state: Arc<ApiState>) -> LapseReason {
+        let Some(access) = state.sessions().access() else { return LapseReason::Ended };
         loop {
             // Subscribe before checking, so that no change is missed in between.
             let revoked = match &self.holder {

@@ -9,7 +9,7 @@ use holdfast_store::store::contacts::ContactReader;
 
 use super::errors::unavailable;
 use crate::http::Params;
-use crate::http::params::Given;
+use crate::http::params::ParamValue;
 use crate::policy::records::by_contact::contact_terms;
 
 /// The search parameters, and the kind of identifier that each one finds.
@@ -49,7 +49,7 @@ pub async fn find_contacts(
 }
 
 /// The term as the `sub` of a signed identity, in each configured realm.
-fn signed_subjects(center: &Center, term: &Given) -> Vec<Identifier> {
+fn signed_subjects(center: &Center, term: &ParamValue) -> Vec<Identifier> {
     let mut subjects = BTreeSet::new();
     for (name, service) in &center.services {
         if service.identity_key.is_some() || service.identity_realm.is_some() {
@@ -61,7 +61,11 @@ fn signed_subjects(center: &Center, term: &Given) -> Vec<Identifier> {
 }
 
 /// The identifiers that a query parameter may stand for.
-pub fn typed_identifiers(center: &Center, kind: Option<IdentifierKind>, term: &Given) -> Vec<Identifier> {
+pub fn typed_identifiers(
+    center: &Center,
+    kind: Option<IdentifierKind>,
+    term: &ParamValue,
+) -> Vec<Identifier> {
     // A plus is literal in a phone number or an email address, and otherwise a form-encoded space.
     let mut identifiers = search_identifiers(center, kind, &term.typed);
     let spaced = term
@@ -74,7 +78,7 @@ pub fn typed_identifiers(center: &Center, kind: Option<IdentifierKind>, term: &G
     identifiers
 }
 
-fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &Given), Problem> {
+fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &ParamValue), Problem> {
     let given = TERMS.iter().filter_map(|(name, kind)| Some((*name, *kind, params.given(name)?)));
     let mut given = given.filter(|(_, _, term)| !term.typed.trim().is_empty());
     let (Some((name, kind, term)), None) = (given.next(), given.next()) else {

@@ -14,7 +14,7 @@ use holdfast_search::{Id, Query};
 use holdfast_store::store::contacts::ContactReader;
 
 use crate::http::Params;
-use crate::http::params::Given;
+use crate::http::params::ParamValue;
 use crate::policy::contacts::errors::unavailable;
 use crate::policy::contacts::find::typed_identifiers;
 use crate::policy::search::params::text_query;
@@ -36,7 +36,7 @@ pub fn contact_terms(center: &Center, text: &str) -> Vec<SearchTerm> {
 /// names an identifier.
 pub async fn linked_conversations(
     (reader, center): (&ContactReader, &Center),
-    (key, value): (&str, &Given),
+    (key, value): (&str, &ParamValue),
     units: &[String],
 ) -> Result<BTreeSet<(Time, SessionId)>, Problem> {
     let mut found = BTreeSet::new();

@@ -20,19 +20,19 @@ use crate::policy::ApiState;
 const NAME_BYTES: usize = 80;
 const EXTENSION_BYTES: usize = 16;
 
-type Zip = ZipWriter<StreamWriter<Unsent>>;
+type Zip = ZipWriter<StreamWriter<UnsentBytes>>;
 
 /// Compressed bytes that wait to be sent. A writer that is dropped puts its directory here, where it stays.
 #[derive(Clone, Default)]
-struct Unsent(Arc<Mutex<Vec<u8>>>);
+struct UnsentBytes(Arc<Mutex<Vec<u8>>>);
 
-impl Unsent {
+impl UnsentBytes {
     fn take(&self) -> Vec<u8> {
         std::mem::take(&mut *self.0.lock())
     }
 }
 
-impl Write for Unsent {
+impl Write for UnsentBytes {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0.lock().write(bytes)
     }
@@ -46,14 +46,14 @@ pub(super) struct Archive<'a> {
     state: &'a ApiState,
     /// `None` while another thread compresses.
     zip: Option<Box<Zip>>,
-    unsent: Unsent,
+    unsent: UnsentBytes,
     sender: BodySender,
     modified: DateTime,
 }
 
 impl<'a> Archive<'a> {
     pub(super) fn new(state: &'a ApiState, sender: BodySender) -> Self {
-        let unsent = Unsent::default();
+        let unsent = UnsentBytes::default();
         let zip = Some(Box::new(ZipWriter::new_stream(unsent.clone())));
         Self { state, zip, unsent, sender, modified: zip_time(state.runtime.now()).unwrap_or_default() }
     }

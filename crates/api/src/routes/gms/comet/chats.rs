@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::clients::Client;
 use crate::http::paging::{self, SMALL_PAGE_BYTES};
-use crate::policy::follow::{Follower, News};
+use crate::policy::follow::{Follower, SessionUpdate};
 use crate::policy::{ApiState, Key};
 use crate::routes::RouteState;
 use crate::routes::gms::answer::Answer;
@@ -232,13 +232,13 @@ impl Subscription {
     async fn run(mut self, state: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
         while !self.has_ended {
             let messages = match follower.next().await {
-                Ok(News::Events(events)) => self.events(&events, chat, state),
-                Ok(News::Typing { party, on, .. }) => {
+                Ok(SessionUpdate::Events(events)) => self.events(&events, chat, state),
+                Ok(SessionUpdate::Typing { party, on, .. }) => {
                     self.cast.types_now(party, on);
                     let last = position::seen(self.from);
                     self.typing(last, chat, state)
                 }
-                Ok(News::Ended { resume }) => {
+                Ok(SessionUpdate::Ended { resume }) => {
                     self.has_ended = !resume;
                     if resume {
                         return RouteState::of(state).comet.forget(&line.client);

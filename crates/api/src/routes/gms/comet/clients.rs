@@ -40,12 +40,12 @@ pub(super) fn prefix_of(node: &str) -> String {
 }
 
 /// Buffered text, with the permit that counts it against a memory budget.
-struct Held<Share> {
+struct BufferedText<Share> {
     text: String,
     _share: Share,
 }
 
-impl<Share> std::fmt::Debug for Held<Share> {
+impl<Share> std::fmt::Debug for BufferedText<Share> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} bytes", self.text.len())
     }
@@ -81,7 +81,7 @@ impl Clients {
         let now = runtime.monotonic();
         self.sweep(now);
         let credentials = match credentials {
-            Some(text) => Some(Held { _share: buffer::reserve(text.len()).ok()?, text }),
+            Some(text) => Some(BufferedText { _share: buffer::reserve(text.len()).ok()?, text }),
             None => None,
         };
         let mut all = self.all.lock();
@@ -141,7 +141,7 @@ pub struct Client {
     waiting: Mutex<Waiting>,
     /// Changes whenever a waiting poll should wake up.
     news: watch::Sender<u64>,
-    credentials: Option<Held<SemaphorePermit<'static>>>,
+    credentials: Option<BufferedText<SemaphorePermit<'static>>>,
     /// Charges the queued messages to the memory budget for unread output.
     pub(super) account: Account,
     pub(super) upstream: bridge::Sessions,
@@ -150,7 +150,7 @@ pub struct Client {
 #[derive(Debug, Default)]
 struct Waiting {
     /// JSON messages, each with the number of the batch that carried it. An unsent message has the number 0.
-    messages: VecDeque<(u64, Held<Charge>)>,
+    messages: VecDeque<(u64, BufferedText<Charge>)>,
     batch: u64,
     /// Whether the client uses the acknowledgement extension.
     acknowledges: bool,
@@ -191,7 +191,7 @@ impl Client {
         message.shrink_to_fit();
         // Charge the account before taking the lock, because the charge may evict this client, and the
         // eviction takes the same lock.
-        let message = Held { _share: self.account.charge(message.len()), text: message };
+        let message = BufferedText { _share: self.account.charge(message.len()), text: message };
         let mut waiting = self.waiting.lock();
         let is_open = !waiting.has_ended && waiting.messages.len() < MAX_QUEUED;
         if is_open && waiting.bytes() + message.text.len() <= CLIENT_BYTES {

@@ -27,7 +27,7 @@ use holdfast_store::store::contacts::HistoryCursor;
 use self::search::Criteria;
 use crate::http::Params;
 use crate::http::download::StreamError;
-use crate::http::params::{FLAG, Given, choice};
+use crate::http::params::{FLAG, ParamValue, choice};
 use crate::policy::records::changed;
 use crate::policy::records::list::RecordList;
 use crate::policy::search::params::{period, require_order};
@@ -160,7 +160,7 @@ fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<Stri
 
 /// The filters. They are not checked against the configuration: records outlive the agents and services in them.
 fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
-    let named = |Given { typed, .. }: &Given| {
+    let named = |ParamValue { typed, .. }: &ParamValue| {
         center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
     };
     // With `through`, released clients may send an empty `agent` for no filter.

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use super::{List, Listed};
 use crate::http::Params;
-use crate::http::params::Given;
+use crate::http::params::ParamValue;
 use crate::policy::records::by_contact::TextQuery;
 use crate::policy::search::params::{TAGS_MAX, is_bounded};
 use crate::policy::search::run;
@@ -45,7 +45,7 @@ pub(super) fn routes() -> Routes {
 pub(super) struct Criteria {
     text: Option<TextQuery>,
     channel: Option<String>,
-    data: Vec<(String, Given)>,
+    data: Vec<(String, ParamValue)>,
     tags: Vec<String>,
     missed: Option<Missed>,
     pub(super) is_bounded: bool,
