@@ -8,7 +8,7 @@ use anyhow::Result;
 use holdfast::edge;
 use holdfast::edge::auth::creations::Bounds;
 use holdfast::edge::auth::token::Signer;
-use holdfast::node::assembly::{self, Build, Built, Peering, prepare};
+use holdfast::node::assembly::{self, Build, BuiltBackend, Peering, prepare};
 use holdfast::node::config::{Role, Settings};
 use holdfast::node::lifecycle::Lifecycle;
 use holdfast::runtime::Runtime;
@@ -25,7 +25,7 @@ impl Build for Baseline {
         _settings: &Settings,
         runtime: Arc<dyn Runtime>,
         _inside: (Lifecycle, Peering),
-    ) -> BoxFuture<Result<Built>> {
+    ) -> BoxFuture<Result<BuiltBackend>> {
         Box::pin(async move {
             let router: Arc<dyn SessionRouter> = Floor::new(self.0, Arc::clone(&runtime))?;
             let bounds = Bounds { per_address: 0, per_node: 0 };
@@ -37,7 +37,7 @@ impl Build for Baseline {
                 (bounds, Default::default()),
                 None,
             );
-            Ok(Built {
+            Ok(BuiltBackend {
                 public: edge::public(shared),
                 within: None,
                 check: Arc::new(|| Ok(())),

@@ -16,11 +16,11 @@ use super::addresses;
 use super::config::{ListenerConfig, Role, Settings};
 use super::exit::Exit;
 use super::lifecycle::{Lifecycle, Phase, Signals, reload};
-use super::listeners::{App, Closing, ListenError, Listener, Mutual, Renew};
-use super::ops::{Check, Inside, Ops, drill};
+use super::listeners::{App, Closing, ListenError, Listener, MutualTls, ReloadableTls};
+use super::ops::{AdminBackend, Check, Ops, drill};
 
 /// The backend's routes, readiness check and shutdown steps.
-pub struct Built {
+pub struct BuiltBackend {
     /// Routes of the public listener.
     pub public: Router,
     /// `None` on an edge, which serves only customers.
@@ -40,7 +40,7 @@ pub struct Within {
     /// Routes of the staff listener.
     pub staff: Router,
     /// The admin API of the ops listener.
-    pub ops: Inside,
+    pub ops: AdminBackend,
 }
 
 /// The bound peer socket and its TLS configuration. Only a clustered backend serves it.
@@ -48,7 +48,7 @@ pub struct Peering {
     /// `None` on an edge, which accepts no peer connections.
     pub socket: Option<TcpListener>,
     /// Mutual TLS, if enabled.
-    pub tls: Option<Arc<Mutual>>,
+    pub tls: Option<Arc<MutualTls>>,
 }
 
 /// Builds the backend of a process: its store, shards and routes.
@@ -60,7 +60,7 @@ pub trait Build: Send {
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
         inside: (Lifecycle, Peering),
-    ) -> BoxFuture<anyhow::Result<Built>>;
+    ) -> BoxFuture<anyhow::Result<BuiltBackend>>;
 }
 
 /// Why a node did not start.
@@ -83,13 +83,13 @@ struct Listeners {
     ops: Listener,
     staff: Option<Listener>,
     peer: Option<Listener>,
-    mutual: Option<Arc<Mutual>>,
+    mutual: Option<Arc<MutualTls>>,
 }
 
 impl Listeners {
     fn bind(settings: &Settings) -> Result<Self, ListenError> {
         let listen = &settings.listen;
-        let mutual = listen.peer_tls().map(Mutual::open).transpose();
+        let mutual = listen.peer_tls().map(MutualTls::open).transpose();
         let mutual = mutual.map_err(|error| ListenError::Tls { name: "peer", error })?.map(Arc::new);
         // The link layer handles TLS on the peer socket itself.
         let peer = ListenerConfig { tls_certificate: None, tls_key: None, ..listen.peer.clone() };
@@ -115,11 +115,11 @@ impl Listeners {
         known
     }
 
-    fn certificates(&self) -> Vec<Arc<dyn Renew>> {
+    fn certificates(&self) -> Vec<Arc<dyn ReloadableTls>> {
         let all = [Some(&self.public), self.staff.as_ref(), Some(&self.ops), self.peer.as_ref()];
         let servers = all.into_iter().flatten().filter_map(Listener::tls);
-        let mutual = self.mutual.clone().map(|mutual| mutual as Arc<dyn Renew>);
-        servers.map(|tls| tls as Arc<dyn Renew>).chain(mutual).collect()
+        let mutual = self.mutual.clone().map(|mutual| mutual as Arc<dyn ReloadableTls>);
+        servers.map(|tls| tls as Arc<dyn ReloadableTls>).chain(mutual).collect()
     }
 
     fn addresses(&self) -> addresses::Addresses {
@@ -217,7 +217,7 @@ impl Serving {
     }
 
     /// Reloads the certificate files periodically, so that renewal needs no signal.
-    fn watch_certificates(&self, certificates: Vec<Arc<dyn Renew>>) {
+    fn watch_certificates(&self, certificates: Vec<Arc<dyn ReloadableTls>>) {
         if certificates.is_empty() {
             return;
         }
@@ -274,7 +274,7 @@ async fn ended(all: &mut tokio::sync::mpsc::Receiver<()>, count: usize) {
     }
 }
 
-/// The `part`, `drain` and `close` steps of [`Built`].
+/// The `part`, `drain` and `close` steps of [`BuiltBackend`].
 type ShutdownSteps = (Step, Step, Step);
 
 type Step = Box<dyn FnOnce() -> BoxFuture<()> + Send>;

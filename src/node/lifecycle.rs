@@ -9,7 +9,7 @@ use parking_lot::Mutex;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
-use super::listeners::{Closing, Renew};
+use super::listeners::{Closing, ReloadableTls};
 
 /// A lifecycle phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -95,7 +95,7 @@ impl Signals {
     }
 
     /// Waits for a stop signal, and reloads the certificates on each `SIGHUP`.
-    pub async fn stop(&mut self, certificates: &[Arc<dyn Renew>]) {
+    pub async fn stop(&mut self, certificates: &[Arc<dyn ReloadableTls>]) {
         loop {
             tokio::select! {
                 _ = self.terminate.recv() => return,
@@ -115,7 +115,7 @@ impl Signals {
 }
 
 /// Reloads changed certificates. An invalid one leaves the previous one in use.
-pub fn reload(certificates: &[Arc<dyn Renew>]) {
+pub fn reload(certificates: &[Arc<dyn ReloadableTls>]) {
     for tls in certificates {
         match tls.reload() {
             Ok(true) => tracing::info!("loaded a new TLS certificate"),

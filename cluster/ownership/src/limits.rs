@@ -19,4 +19,4 @@ pub const NAME_BYTES_MAX: usize = 64;
 /// The maximum length of an address.
 pub const ADDRESS_BYTES_MAX: usize = 256;
 /// The maximum number of listener addresses per node, excluding the peer port.
-pub const DOORS_MAX: usize = 8;
+pub const LISTENERS_MAX: usize = 8;

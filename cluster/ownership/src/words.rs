@@ -115,6 +115,6 @@ impl Addresses {
     pub fn is_well_formed(&self) -> bool {
         let short = |text: &String| text.len() <= limits::ADDRESS_BYTES_MAX;
         let doors = self.doors.iter().all(|(name, at)| short(name) && short(at));
-        short(&self.peer) && self.doors.len() <= limits::DOORS_MAX && doors
+        short(&self.peer) && self.doors.len() <= limits::LISTENERS_MAX && doors
     }
 }

@@ -27,7 +27,7 @@ pub const FIRST_WORD_WITHIN: Duration = Duration::from_millis(500);
 /// How long name resolution and the TCP connect may take together.
 pub const CONNECT_WITHIN: Duration = Duration::from_secs(1);
 /// The maximum number of unauthenticated connections. Further ones are closed immediately.
-pub const STRANGERS: usize = 64;
+pub const UNAUTHENTICATED_MAX: usize = 64;
 /// The maximum number of incoming connections: six for each of 256 peers, plus some that are being replaced.
 pub const CONNECTIONS: usize = 2048;
 /// The maximum number of connections from edges to one node.
@@ -81,7 +81,8 @@ pub const STREAM_BYTES: u32 = 256 * 1024;
 /// The maximum number of open tunnels from all edges to one node.
 pub const TUNNELS: usize = 256;
 /// The maximum number of concurrent tunnel handshakes per edge. Without this limit, the edge's clients could
-/// exhaust a node's limit on unauthenticated connections ([`STRANGERS`]), and other nodes could not connect.
+/// exhaust a node's limit on unauthenticated connections ([`UNAUTHENTICATED_MAX`]), and other nodes could not
+/// connect.
 pub const TUNNEL_HELLOS: usize = 4;
 /// How long a tunnel's reader may stall. It reads at the speed of a client, which may be a slow phone.
 pub const TUNNEL_STALLED: Duration = Duration::from_secs(120);
@@ -103,4 +104,4 @@ pub const REJECTED_BACKOFF_MAX: Duration = Duration::from_secs(10);
 /// The maximum number of entries in the handshake backoff table, and in the table of known addresses.
 pub const HELD_BACK: usize = 1024;
 /// How often a blocked connection checks whether a simulated network partition has ended.
-pub const CUT_GLANCE: Duration = Duration::from_millis(50);
+pub const PARTITION_POLL: Duration = Duration::from_millis(50);

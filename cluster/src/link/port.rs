@@ -91,7 +91,7 @@ impl Port {
             services,
             tls: ArcSwapOption::from(tls),
             counters,
-            handshakes: Arc::new(Semaphore::new(limits::STRANGERS)),
+            handshakes: Arc::new(Semaphore::new(limits::UNAUTHENTICATED_MAX)),
             connections: Arc::new(Semaphore::new(limits::CONNECTIONS)),
             handled: Arc::new(Semaphore::new(limits::CALLS_AT_ONCE)),
             edges: Arc::new(Semaphore::new(limits::EDGES)),

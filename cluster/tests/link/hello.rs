@@ -126,12 +126,13 @@ async fn garbage_and_silence_are_closed_and_counted() {
 async fn unauthenticated_connections_are_limited_and_release_their_permits() {
     let b = Node::start("b").await;
     let mut strangers = Vec::new();
-    for _ in 0..limits::STRANGERS + 5 {
+    for _ in 0..limits::UNAUTHENTICATED_MAX + 5 {
         strangers.push(TcpStream::connect(b.addr).await.unwrap());
     }
     until("five excess connections are closed", || b.figures().crowded_out == 5).await;
     drop(strangers);
-    until("the other connections close", || b.figures().broken_hellos == limits::STRANGERS as u64).await;
+    until("the other connections close", || b.figures().broken_hellos == limits::UNAUTHENTICATED_MAX as u64)
+        .await;
     dialer("a").dial(&b.addr.to_string(), to("b"), ConnectionKind::Calls).await.unwrap();
 }
 

@@ -83,6 +83,6 @@ pub(super) fn with_context<T, E: Display>(
 /// # Errors
 /// The server does not respond.
 pub async fn status(session: &Session, keyspace: &str) -> Result<SchemaStatus, SchemaError> {
-    let state = notes::Book::of(session, keyspace).read().await?;
+    let state = notes::StepsTable::of(session, keyspace).read().await?;
     Ok(status::status_of(&state.notes, steps::STEPS))
 }

@@ -38,7 +38,7 @@ pub struct State {
 }
 
 /// Accesses a keyspace's `schema_steps` table.
-pub struct Book<'a> {
+pub struct StepsTable<'a> {
     session: &'a Session,
     keyspace: String,
     table: String,
@@ -63,7 +63,7 @@ type Read = (
 const COLUMNS: &str =
     "step, run, owner, TTL(run), name, statements, total, digest, needs, release, applied_by, applied_at";
 
-impl<'a> Book<'a> {
+impl<'a> StepsTable<'a> {
     /// Must be called within a tokio runtime.
     #[must_use]
     pub fn of(session: &'a Session, keyspace: &str) -> Self {

@@ -10,7 +10,7 @@ use scylla::client::session::Session;
 use scylla::statement::Statement;
 use uuid::Uuid;
 
-use super::notes::{Book, Lease};
+use super::notes::{Lease, StepsTable};
 use super::status::{self, Note, SchemaStatus};
 use super::steps::{STEPS, Step, headline};
 use super::{Replication, SchemaError, keyspace, steps, with_context};
@@ -80,7 +80,7 @@ pub struct Runner<'a> {
     session: &'a Session,
     runtime: Arc<dyn Runtime>,
     config: MigrationConfig,
-    book: Book<'a>,
+    book: StepsTable<'a>,
     lease: Lease,
     did: usize,
 }
@@ -89,7 +89,7 @@ impl<'a> Runner<'a> {
     /// Prepares a run with a new random id.
     #[must_use]
     pub fn new(session: &'a Session, runtime: Arc<dyn Runtime>, config: MigrationConfig) -> Self {
-        let book = Book::of(session, &config.keyspace);
+        let book = StepsTable::of(session, &config.keyspace);
         let run = Uuid::from_u128(runtime.random());
         let lease = Lease { run, owner: config.owner.clone(), seconds: config.lease };
         Self { session, runtime, config, book, lease, did: 0 }

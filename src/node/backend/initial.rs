@@ -11,7 +11,7 @@ use holdfast_shard_api::api::{ApplyError, RequestError, StaffRouter};
 use holdfast_store::runtime::Runtime;
 
 use super::{knowledge, sample};
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::cli::demo::{self, Initial};
 use crate::node::config::StoreKind;
 
@@ -94,10 +94,12 @@ impl Seed<'_> {
                     return Err(error).context("the initial contact center configuration");
                 }
                 Err(error @ ApplyError::Invalid(_)) => {
-                    return Err(Wrong(format!("the initial contact center configuration: {error}")).into());
+                    return Err(
+                        UsageError(format!("the initial contact center configuration: {error}")).into()
+                    );
                 }
                 Err(error @ ApplyError::NeedsForce { .. }) => {
-                    return Err(Wrong(format!(
+                    return Err(UsageError(format!(
                         "--center has changed, but cannot be applied:\n{error}\nStart with the previous file, or \
                          without --center (after a demo, with --demo). Then add your changes to the output of \
                          `holdfast export`, or replace everything with `holdfast apply --force FILE`."
@@ -178,7 +180,7 @@ async fn reject_public_passwords(router: &dyn StaffRouter) -> anyhow::Result<()>
     if !first.is_some_and(|row| row.provenance.note == DEMO_NOTE || row.text_hash == EARLIER_DEMO_HASH) {
         return Ok(());
     }
-    Err(Wrong(format!(
+    Err(UsageError(format!(
         "the store began as the demo, and {} still have its public password. Start with --center and a file that \
          gives them other passwords or omits them, or with --demo to continue the demo",
         names.join(", ")

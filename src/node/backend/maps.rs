@@ -4,12 +4,12 @@ use holdfast_cluster::ownership::{Addresses, Command, Incarnation, Join, Map, No
 
 /// A map and the index of its last log entry.
 #[derive(Default)]
-pub(super) struct Story {
+pub(super) struct IndexedMap {
     pub map: Map,
     index: u64,
 }
 
-impl Story {
+impl IndexedMap {
     /// A bootstrapped cluster without nodes.
     pub(super) fn begin() -> Self {
         let mut story = Self::default();

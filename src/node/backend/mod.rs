@@ -45,13 +45,13 @@ use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{BoxFuture, Rows};
 
-use super::assembly::{Build, Built, Peering, Within};
+use super::assembly::{Build, BuiltBackend, Peering, Within};
 use super::cli::demo::Initial;
 use super::config::{Create, Role, Settings, StoreKind};
 use super::encryption::Keys;
 use super::lifecycle::Lifecycle;
 use super::logs;
-use super::ops::{self, Admit, ClusterAdmin, Person};
+use super::ops::{self, Authenticator, ClusterAdmin, Person};
 
 /// Builds a node on the configured store.
 struct NodeBuilder {
@@ -95,7 +95,7 @@ impl Build for NodeBuilder {
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
         (lifecycle, peer): (Lifecycle, Peering),
-    ) -> BoxFuture<anyhow::Result<Built>> {
+    ) -> BoxFuture<anyhow::Result<BuiltBackend>> {
         let settings = settings.clone();
         Box::pin(async move {
             let running = match settings.store.kind {
@@ -120,7 +120,7 @@ impl Build for NodeBuilder {
     }
 }
 
-fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
+fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<BuiltBackend> {
     let (deadline, client_rules) = (settings.stop.deadline.duration(), client_rules(settings));
     let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, .. } =
         running;
@@ -171,11 +171,11 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         relay.connect(&shared);
     }
     let frame_ancestors = &settings.listen.staff.frame_ancestors.0;
-    Ok(Built {
+    Ok(BuiltBackend {
         public: holdfast_api::public(shared.clone()),
         within: Some(Within {
             staff: holdfast_api::staff(shared.clone(), router.clone(), frame_ancestors),
-            ops: ops::Inside {
+            ops: ops::AdminBackend {
                 admin_api: holdfast_api::admin(shared.clone(), router.clone()),
                 audit_log: Some(audit_log),
                 router,
@@ -272,7 +272,7 @@ struct Admins {
     shared: Arc<holdfast_api::ApiState>,
 }
 
-impl Admit for Admins {
+impl Authenticator for Admins {
     fn admit(&self, bearer: &str) -> Option<Person> {
         let staff = by_token(bearer, &self.shared).ok()?;
         let admin = permits(&self.shared, &staff, Permission::Administer).is_ok();

@@ -15,7 +15,7 @@ use holdfast_editor::{Caller, Finding, Proposal, Review, Snapshot};
 use super::super::exit::Exit;
 use super::admin::consequences::{confirm_discard, warn_of_overwritten, warn_of_retention};
 use super::remote::{CONFIG, Node, block_on};
-use super::{Apply, Diff, Export, Remote, Wrong};
+use super::{Apply, Diff, Export, Remote, UsageError};
 
 /// Reads files as one configuration, and prints any warnings. Returns the configuration and its combined
 /// text. On failure, returns one line per error.
@@ -57,10 +57,10 @@ async fn has_encrypted_store(node: &Node) -> bool {
         .is_ok_and(|status| status["encrypted"] == true)
 }
 
-fn read_for_node(files: &[PathBuf], node: &Remote) -> Result<(Center, String), Wrong> {
+fn read_for_node(files: &[PathBuf], node: &Remote) -> Result<(Center, String), UsageError> {
     let is_encrypted =
         || block_on(async { Ok(has_encrypted_store(&Node::of(node)?).await) }).unwrap_or(false);
-    read_for_store(files, is_encrypted).map_err(|findings| Wrong(findings.join("\n")))
+    read_for_store(files, is_encrypted).map_err(|findings| UsageError(findings.join("\n")))
 }
 
 fn print_warnings(mut warnings: Vec<Problem>, is_encrypted: impl FnOnce() -> bool) {
@@ -105,9 +105,9 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
 
 /// Checks an earlier version of the configuration before a rollback. This release may have stricter rules
 /// than the release that stored that version.
-fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Center, String), Wrong> {
+fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Center, String), UsageError> {
     let (center, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
-        Wrong(format!(
+        UsageError(format!(
             "version {version} cannot be applied again, because this release checks it more strictly:\n{}\n\
              Save it with `holdfast export --version {version} > center.toml`, correct the file and apply that.",
             errors.join("\n")
@@ -126,7 +126,7 @@ fn roll_back(old: &str, active: &str) -> anyhow::Result<String> {
     let warnings = report.warnings.iter().filter(|warning| warning.message != Problem::LITERAL_SECRET);
     warnings.for_each(|warning| eprintln!("warning: {}", describe(warning)));
     let errors: Vec<_> = report.errors.iter().map(describe).collect();
-    Ok(result.ok_or_else(|| Wrong(errors.join("\n")))?.text().to_owned())
+    Ok(result.ok_or_else(|| UsageError(errors.join("\n")))?.text().to_owned())
 }
 
 /// Runs `apply`, which activates either the given files or an earlier version.

@@ -11,7 +11,7 @@ use holdfast_base::text::encoding;
 use holdfast_config::center::Center;
 
 use super::super::exit::Exit;
-use super::Wrong;
+use super::UsageError;
 
 /// Subcommands of `flow`.
 #[derive(Debug, Subcommand)]
@@ -48,7 +48,7 @@ Write the actions and let --write add the expected events. See docs/administrati
 /// A file cannot be read or is invalid. The error names the line.
 pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let Flow::Test { files, scenes, write } = command;
-    let (mut center, _) = super::center::read(&files).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (mut center, _) = super::center::read(&files).map_err(|findings| UsageError(findings.join("\n")))?;
     center.level = holdfast_config::center::level::NEWEST;
     let mut reached = BTreeSet::new();
     let mut differ = 0;
@@ -56,11 +56,11 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     for file in scene_files(&scenes)? {
         let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;
         let text = encoding::text(&bytes)
-            .map_err(|why| Wrong(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
-        let mut all = scene::read(&text).map_err(|why| Wrong(format!("{}:{why}", file.display())))?;
+            .map_err(|why| UsageError(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
+        let mut all = scene::read(&text).map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
         for scene in &mut all {
             let done =
-                play::play(&center, scene).map_err(|why| Wrong(format!("{}:{why}", file.display())))?;
+                play::play(&center, scene).map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
             reached.extend(done.steps);
             played += 1;
             if write {
@@ -101,7 +101,7 @@ fn scene_files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
     }
     if files.is_empty() {
         let all: Vec<_> = paths.iter().map(|path| Path::display(path).to_string()).collect();
-        return Err(Wrong(format!("{}: no *.scene files found", all.join(", "))).into());
+        return Err(UsageError(format!("{}: no *.scene files found", all.join(", "))).into());
     }
     Ok(files)
 }

@@ -13,7 +13,7 @@ use holdfast_config::center::{Center, Service, meant};
 use holdfast_store::runtime::SystemRuntime;
 
 use super::super::exit::Exit;
-use super::{Wrong, center};
+use super::{UsageError, center};
 
 /// Subcommands of `mask`.
 #[derive(Debug, Subcommand)]
@@ -87,26 +87,26 @@ fn read(file: &Path) -> anyhow::Result<String> {
     };
     let name = file.display();
     let bytes = bytes.with_context(|| format!("cannot read {name}"))?;
-    encoding::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)).into())
+    encoding::text(&bytes).map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)).into())
 }
 
 fn masks(options: &Test) -> anyhow::Result<Masks> {
     if options.center.is_empty() {
         return Ok(Masks::new(DEFAULT, |_| None));
     }
-    let (center, _) = center::read(&options.center).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (center, _) = center::read(&options.center).map_err(|findings| UsageError(findings.join("\n")))?;
     Ok(center.masks_of(service(&center, options.service.as_deref())?))
 }
 
-fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, Wrong> {
+fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, UsageError> {
     let known: Vec<&str> = center.services.keys().map(String::as_str).collect();
     let available = format!("services: {}", known.join(", "));
     match (named, &known[..]) {
         (Some(name), _) => meant(&center.services, name).map(|(_, service)| service).ok_or_else(|| {
-            Wrong(format!("unknown service `{name}`{} ({available})", hint(name, known.iter().copied())))
+            UsageError(format!("unknown service `{name}`{} ({available})", hint(name, known.iter().copied())))
         }),
         (None, [only]) => Ok(&center.services[*only]),
-        (None, _) => Err(Wrong(format!("--service is required ({available})"))),
+        (None, _) => Err(UsageError(format!("--service is required ({available})"))),
     }
 }
 

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::super::exit::Exit;
 use super::remote::block_on;
-use super::{Wrong, center};
+use super::{UsageError, center};
 
 /// Leaves room for a suffix within the 64 characters of an action's name.
 const NAME_CHARS: usize = 60;
@@ -44,7 +44,7 @@ pub struct Tools {
 pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
     let name = options.name.as_str();
     let (mut center, _) =
-        center::read_quietly(&options.center).map_err(|findings| Wrong(findings.join("\n")))?;
+        center::read_quietly(&options.center).map_err(|findings| UsageError(findings.join("\n")))?;
     let unknown =
         format!("the configuration has no [mcp.{name}]{}", hint(name, center.mcp.keys().map(String::as_str)));
     let files =
@@ -53,7 +53,7 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
     let Some(server) = center.mcp.get(name) else {
         let error = errors.iter().find(|(key, _)| key.starts_with(&format!("mcp.{name}.")));
         return Err(
-            Wrong(error.map_or(unknown, |(key, why)| format!("{key}: {why}; check --secrets"))).into()
+            UsageError(error.map_or(unknown, |(key, why)| format!("{key}: {why}; check --secrets"))).into()
         );
     };
     let tools = block_on(async {

@@ -35,7 +35,7 @@ use super::exit::Exit;
 use super::ops::drill::hold;
 use holdfast_tools::check::CheckArgs;
 use holdfast_tools::corpus::CorpusArgs;
-use holdfast_tools::drill::{self, DrillArgs, mend};
+use holdfast_tools::drill::{self, DrillArgs, repair};
 use holdfast_tools::load::LoadArgs;
 
 /// A highly available contact-center chat server.
@@ -368,16 +368,16 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         // The tools return their own exit codes. An `Err` means that the tool could not start. Treat that
         // failure as a usage error.
         Command::Load(options) => {
-            return options.main().unwrap_or_else(|error| end(&Wrong(format!("{error:#}")).into()));
+            return options.main().unwrap_or_else(|error| end(&UsageError(format!("{error:#}")).into()));
         }
         Command::Check(options) => {
-            return options.run().unwrap_or_else(|error| end(&Wrong(format!("{error:#}")).into()));
+            return options.run().unwrap_or_else(|error| end(&UsageError(format!("{error:#}")).into()));
         }
         Command::Drill(options) if options.canaries => canaries(&options),
         Command::Drill(options) => return options.main(),
         Command::DrillClient(options) => return options.main(secrets::hash),
         Command::Mend { within_ms, command } => {
-            mend(Duration::from_millis(within_ms), &command).map(|()| Exit::Stopped)
+            repair(Duration::from_millis(within_ms), &command).map(|()| Exit::Stopped)
         }
         Command::Corpus(options) => return options.run().unwrap_or_else(|error| end(&error)),
     };
@@ -386,7 +386,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
 
 /// Prints the contact center configuration that a drill's simulated customers and agents need.
 fn canaries(options: &DrillArgs) -> anyhow::Result<Exit> {
-    let password = options.password().map_err(|error| Wrong(error.to_string()))?;
+    let password = options.password().map_err(|error| UsageError(error.to_string()))?;
     print!("{}", drill::canaries::center(&secrets::hash(&password)?));
     Ok(Exit::Stopped)
 }
@@ -401,14 +401,14 @@ fn freeze(node: i32, for_ms: u64) -> ExitCode {
 /// Prints an error, and returns its exit code.
 fn end(error: &anyhow::Error) -> ExitCode {
     eprintln!("holdfast: {error:#}");
-    let is_usage = error.is::<Wrong>() || matches!(error.downcast_ref(), Some(KeyError::Settings(_)));
+    let is_usage = error.is::<UsageError>() || matches!(error.downcast_ref(), Some(KeyError::Settings(_)));
     ExitCode::from(if is_usage { Exit::Usage } else { Exit::Failed })
 }
 
 /// The error for an invalid command line or configuration. The process exits with code 2.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub struct Wrong(pub String);
+pub struct UsageError(pub String);
 
 #[cfg(test)]
 mod tests {

@@ -13,7 +13,7 @@ use holdfast_outbound::files::library::LibraryId;
 
 use super::super::exit::Exit;
 use super::remote::{Node, RESPONSES, block_on};
-use super::{Remote, Wrong};
+use super::{Remote, UsageError};
 
 /// Subcommands of `responses`.
 #[derive(Debug, Subcommand)]
@@ -97,9 +97,10 @@ struct Local {
 
 fn read_local(file: &Path) -> anyhow::Result<Local> {
     let name = file.display().to_string();
-    let bytes = std::fs::read(file).map_err(|error| Wrong(format!("{name}: cannot be read: {error}")))?;
+    let bytes =
+        std::fs::read(file).map_err(|error| UsageError(format!("{name}: cannot be read: {error}")))?;
     let text =
-        encoding::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)))?;
+        encoding::text(&bytes).map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)))?;
     let mut files = BTreeSet::new();
     let find = |path: &str, stored: Option<LibraryId>| {
         let path = PathBuf::from(path.replace('\\', "/"));
@@ -119,7 +120,8 @@ fn read_local(file: &Path) -> anyhow::Result<Local> {
         files.insert(path);
         Ok(id)
     };
-    let (responses, text) = with_files(&name, &text, find).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (responses, text) =
+        with_files(&name, &text, find).map_err(|findings| UsageError(findings.join("\n")))?;
     Ok(Local { responses, text, files })
 }
 
@@ -142,7 +144,7 @@ fn apply(options: &Apply) -> anyhow::Result<Exit> {
         let (current, old) = node.fetch(RESPONSES, None).await?;
         for path in local.iter().flat_map(|local| &local.files) {
             eprintln!("storing {}", path.display());
-            node.store_file(attachment(path).map_err(Wrong)?).await?;
+            node.store_file(attachment(path).map_err(UsageError)?).await?;
         }
         let text = match local {
             Some(local) => local.text,

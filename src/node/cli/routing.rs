@@ -14,7 +14,7 @@ use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 
 use super::super::exit::Exit;
 use super::remote::{CONFIG, Node, block_on};
-use super::{Remote, Wrong};
+use super::{Remote, UsageError};
 use crate::node::replay::report::Report;
 use crate::node::replay::{PERIOD_MAX, Roster, Shift, WAITS_MAX, Wait, WaitPage, simulation, spreadsheet};
 
@@ -108,12 +108,12 @@ struct Traffic {
 
 /// Runs a subcommand of `routing`.
 pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
-    let read = || super::center::read(&options.center).map_err(|errors| Wrong(errors.join("\n")));
+    let read = || super::center::read(&options.center).map_err(|errors| UsageError(errors.join("\n")));
     let center = (!options.center.is_empty()).then(read).transpose()?.map(|(center, _)| center);
     let Traffic { mut center, waits, rosters } = match (&options.csv, options.from.zip(options.to)) {
         (Some(file), _) => from_file(file, center, options)?,
         (None, Some(period)) => block_on(from_node(&options.node, center, period))?,
-        (None, None) => return Err(Wrong("use either --from and --to, or --csv".into()).into()),
+        (None, None) => return Err(UsageError("use either --from and --to, or --csv".into()).into()),
     };
     let simulated = simulation::staff(&mut center, &rosters);
     let bar = progress(Some(waits.len()), "customers simulated");
@@ -148,25 +148,26 @@ pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
 
 fn from_file(file: &Path, center: Option<Center>, options: &Replay) -> anyhow::Result<Traffic> {
     if options.agents.is_none() && center.is_none() {
-        return Err(
-            Wrong("--csv needs agents: add --agents N, or --center FILE to use its agents".into()).into()
-        );
+        return Err(UsageError(
+            "--csv needs agents: add --agents N, or --center FILE to use its agents".into(),
+        )
+        .into());
     }
     let resolved = |path: &Path| path.canonicalize().ok();
     let overwritten = options.customers.as_deref().and_then(resolved);
     if overwritten.is_some() && overwritten == resolved(file) {
-        return Err(Wrong("--customers must name another file than --csv".into()).into());
+        return Err(UsageError("--customers must name another file than --csv".into()).into());
     }
-    let text = read_text(file).map_err(|error| Wrong(format!("{}: {error}", file.display())))?;
+    let text = read_text(file).map_err(|error| UsageError(format!("{}: {error}", file.display())))?;
     let waits = spreadsheet::read(&text, center.as_ref())
-        .map_err(|why| Wrong(format!("{}:{why}", file.display())))?;
+        .map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
     let mut center = center.unwrap_or_default();
     let at = waits.iter().map(|wait| wait.arrives).min().unwrap_or(0);
     let mut shift = Shift { at, signed_in: true, ready: true, ..Shift::default() };
     let names: Vec<String> = if let Some(count) = options.agents {
         let queues: BTreeSet<_> = waits.iter().map(|wait| &wait.queue).chain(center.queues.keys()).collect();
         if queues.len() > holdfast_base::limits::AGENT_QUEUES_MAX {
-            return Err(Wrong(format!(
+            return Err(UsageError(format!(
                 "{} queues are too many for --agents; the limit is 256",
                 queues.len()
             ))
@@ -205,7 +206,7 @@ async fn from_node(
     (from, to): (Time, Time),
 ) -> anyhow::Result<Traffic> {
     if from >= to || to.since(from) > PERIOD_MAX {
-        return Err(Wrong("--to must be after --from, by at most 31 days".into()).into());
+        return Err(UsageError("--to must be after --from, by at most 31 days".into()).into());
     }
     let node = Node::of(remote)?;
     let from = Moment(from).to_string();

@@ -15,7 +15,7 @@ use super::super::exit::Exit;
 use super::admin::retry::{is_temporary, with_retries};
 use super::remote::{CONFIG, Node, block_on};
 use super::routing::{end, start};
-use super::{Remote, Wrong};
+use super::{Remote, UsageError};
 
 const EXAMPLES_MAX: usize = 10;
 /// Without a terminal, progress is printed after this many pages.
@@ -69,7 +69,7 @@ struct Count {
 /// Runs a subcommand of `rules`.
 pub fn run(RulesCommand::Test(options): &RulesCommand) -> anyhow::Result<Exit> {
     if options.to <= options.from {
-        return Err(Wrong("--to must be later than --from".to_owned()).into());
+        return Err(UsageError("--to must be later than --from".to_owned()).into());
     }
     let node = Node::of(&options.node)?;
     // Every page gets the text, so a configuration that is applied meanwhile does not change the rules.
@@ -81,10 +81,10 @@ pub fn run(RulesCommand::Test(options): &RulesCommand) -> anyhow::Result<Exit> {
             text,
         )
     } else {
-        super::center::read(&options.center).map_err(|findings| Wrong(findings.join("\n")))?
+        super::center::read(&options.center).map_err(|findings| UsageError(findings.join("\n")))?
     };
     if center.rules.all().is_empty() {
-        return Err(Wrong("the configuration has no [rule.NAME] table".to_owned()).into());
+        return Err(UsageError("the configuration has no [rule.NAME] table".to_owned()).into());
     }
     let total = block_on(read_pages(&node, options, &text))?;
     print_result(&center, &total);

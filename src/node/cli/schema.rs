@@ -17,11 +17,11 @@ use super::super::backend::upgrade::instructions;
 use super::super::config::{Flags, Settings, Sources, StoreKind, load};
 use super::super::encryption::{self, KeyError, OpenStore};
 use super::super::exit::Exit;
-use super::Wrong;
+use super::UsageError;
 use super::remote::block_on;
 use crate::cassandra::preflight::{self, Severity};
 use crate::cassandra::schema::keyspace;
-use crate::cassandra::schema::notes::{Book, State};
+use crate::cassandra::schema::notes::{State, StepsTable};
 use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use crate::cassandra::schema::status::status_of;
 use crate::cassandra::schema::steps::STEPS;
@@ -121,7 +121,7 @@ impl At {
         let mut flags = self.flags();
         flags.insert("store.kind", "cassandra".to_owned());
         let settings = load(&Sources::of_process(self.config.clone(), flags));
-        Ok(settings.map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))?)
+        Ok(settings.map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))?)
     }
 }
 
@@ -183,7 +183,7 @@ async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::
     let config = MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
     let runner = Runner::new(&session, SystemRuntime::start(), config);
     let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;
-    let state = Book::of(&session, &settings.store.cassandra.keyspace).read().await?;
+    let state = StepsTable::of(&session, &settings.store.cassandra.keyspace).read().await?;
     println!("{}; statements applied: {applied}", status_of(&state.notes, STEPS));
     if let Some(why) = pending_upgrade(&settings).await {
         bail!("the schema is complete, but {why}");
@@ -211,7 +211,7 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
         return Ok(Exit::Failed);
     };
     println!("keyspace {name}: {}", found.replication);
-    let state = Book::of(&session, name).read().await?;
+    let state = StepsTable::of(&session, name).read().await?;
     for line in lines(&state) {
         println!("{line}");
     }
@@ -254,7 +254,7 @@ async fn check(settings: Settings) -> anyhow::Result<Exit> {
         println!("{problem}: run holdfast schema apply");
         return Ok(Exit::Failed);
     }
-    let state = Book::of(&session, name).read().await?;
+    let state = StepsTable::of(&session, name).read().await?;
     let status = status_of(&state.notes, STEPS);
     println!("{status}");
     Ok(if status.is_usable() { Exit::Stopped } else { Exit::Failed })

@@ -9,7 +9,7 @@ use holdfast_store::runtime::SystemRuntime;
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 
-use super::Wrong;
+use super::UsageError;
 use crate::cassandra::connect;
 use crate::cassandra::options::{Credentials, Options};
 
@@ -22,7 +22,7 @@ const PAUSE: Duration = Duration::from_secs(5);
 /// Runs the statements of `file`, unless the default password is gone and the node's own role works.
 pub(super) async fn run(options: &Options, file: &Path) -> anyhow::Result<()> {
     let text = std::fs::read_to_string(file);
-    let text = text.map_err(|error| Wrong(format!("cannot read {}: {error}", file.display())))?;
+    let text = text.map_err(|error| UsageError(format!("cannot read {}: {error}", file.display())))?;
     let Some(session) = wait(options).await? else {
         eprintln!("Cassandra is already set up");
         return Ok(());

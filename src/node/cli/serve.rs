@@ -7,19 +7,19 @@ use super::super::exit::Exit;
 use super::super::listeners::OpenFileLimit;
 use super::super::{file_modes, logs};
 use super::demo::Initial;
-use super::{Serve, Wrong, center, demo};
+use super::{Serve, UsageError, center, demo};
 
 /// Runs a node until it stops.
 pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> anyhow::Result<Exit> {
     let sources = Sources::of_process(options.config.clone(), flags(options));
     let mut settings =
-        load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?;
+        load(&sources).map_err(|findings| UsageError(format!("the settings are invalid\n{findings}")))?;
     let has_samples = options.sample.sample_data || options.sample.sample_inbox;
     let is_demo = options.demo || has_samples;
     if settings.node.role == Role::Edge && (is_demo || !options.center.is_empty()) {
         let why =
             "--demo and --center are not allowed on an edge, which receives its configuration from the nodes";
-        return Err(Wrong(why.to_owned()).into());
+        return Err(UsageError(why.to_owned()).into());
     }
     let initial = if has_samples {
         Initial::Sample(options.sample.clone())
@@ -30,9 +30,12 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     };
     file_modes::restrict_new_files();
     assembly::prepare(&settings.store.directory).map_err(|error| {
-        Wrong(format!("store.directory: {} cannot be created: {error}", settings.store.directory.display()))
+        UsageError(format!(
+            "store.directory: {} cannot be created: {error}",
+            settings.store.directory.display()
+        ))
     })?;
-    let traces = logs::start(&settings).map_err(|error| Wrong(error.to_string()))?;
+    let traces = logs::start(&settings).map_err(|error| UsageError(error.to_string()))?;
     let files = OpenFileLimit::raise(&mut settings);
     // A demo never reaches the full load that the limit is compared with.
     if !files.suffice() && !is_demo {
@@ -60,7 +63,7 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     traces.finish();
     match ended {
         Ok(exit) => Ok(exit),
-        Err(RunError::Listen(error)) => Err(Wrong(error.to_string()).into()),
+        Err(RunError::Listen(error)) => Err(UsageError(error.to_string()).into()),
         Err(RunError::Build(error)) => Err(error),
         Err(error) => Err(error.into()),
     }
@@ -79,7 +82,8 @@ fn initial(options: &Serve) -> anyhow::Result<Option<String>> {
     if options.center.is_empty() {
         return Ok(None);
     }
-    let (_, text) = center::read_quietly(&options.center).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (_, text) =
+        center::read_quietly(&options.center).map_err(|findings| UsageError(findings.join("\n")))?;
     Ok(Some(text))
 }
 

@@ -37,13 +37,13 @@ pub(in crate::node) const REQUEST_ID: HeaderName = HeaderName::from_static("x-re
 /// A slot of the listener's connection limit. The gauge of open connections includes the connection until
 /// this value is dropped.
 #[derive(Debug)]
-pub struct Counted {
+pub struct ConnectionSlot {
     /// The listener's name; `None` for a connection that is being rejected. The gauge omits such connections.
     name: Option<&'static str>,
     slot: OwnedSemaphorePermit,
 }
 
-impl Counted {
+impl ConnectionSlot {
     pub(super) fn new(name: &'static str, slot: OwnedSemaphorePermit) -> Self {
         metrics::listeners().open.with_label_values(&[name]).inc();
         Self { name: Some(name), slot }
@@ -55,7 +55,7 @@ impl Counted {
     }
 }
 
-impl Drop for Counted {
+impl Drop for ConnectionSlot {
     fn drop(&mut self) {
         if let Some(name) = self.name {
             metrics::listeners().open.with_label_values(&[name]).dec();
@@ -68,7 +68,7 @@ impl Drop for Counted {
 pub struct Io {
     stream: Stream,
     pace: Arc<ConnectionTimer>,
-    counted: Counted,
+    counted: ConnectionSlot,
 }
 
 #[derive(Debug)]
@@ -83,7 +83,7 @@ pub(super) struct Connection {
     pub stream: TcpStream,
     pub peer: SocketAddr,
     pub tls: Option<TlsAcceptor>,
-    pub counted: Counted,
+    pub counted: ConnectionSlot,
     /// If the listener has fewer free slots than this number, the connection's idle timeout drops from
     /// `KEEP_ALIVE_MS` to `REQUEST_HEAD_MS`.
     pub min_free_slots: usize,

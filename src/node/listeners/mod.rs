@@ -27,10 +27,10 @@ use tokio_util::sync::CancellationToken;
 use super::config::ListenerConfig;
 
 pub use connection::Io;
-pub use tls::{Mutual, Renew, Tls, TlsError};
+pub use tls::{MutualTls, ReloadableTls, Tls, TlsError};
 
 pub(super) use connection::REQUEST_ID;
-use connection::{Connection, Counted};
+use connection::{Connection, ConnectionSlot};
 pub(super) use files::OpenFileLimit;
 
 /// The handler of a listener's connections.
@@ -169,8 +169,8 @@ impl Listener {
         let slot = Arc::clone(&self.slots).try_acquire_owned().ok();
         let is_full = slot.is_none();
         let counted = match slot.or_else(|| Arc::clone(&self.rejection_slots).try_acquire_owned().ok()) {
-            Some(slot) if is_full => Counted::rejected(slot),
-            Some(slot) => Counted::new(self.name, slot),
+            Some(slot) if is_full => ConnectionSlot::rejected(slot),
+            Some(slot) => ConnectionSlot::new(self.name, slot),
             None => {
                 metrics::shed("connections");
                 // All rejection slots are in use too. Write the error without waiting, and close the

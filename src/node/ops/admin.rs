@@ -3,7 +3,7 @@
 use axum::http::{HeaderMap, StatusCode, header};
 
 use super::super::logs::audit;
-use super::{Inside, Ops, Person, Problem};
+use super::{AdminBackend, Ops, Person, Problem};
 
 /// Checks that the caller is an admin, and returns the node's backend and the caller. If the caller is not an
 /// admin, an audit line records `what` as the rejected action.
@@ -11,7 +11,7 @@ pub(super) fn admin<'a>(
     ops: &'a Ops,
     headers: &HeaderMap,
     what: &'static str,
-) -> Result<(&'a Inside, Person), Problem> {
+) -> Result<(&'a AdminBackend, Person), Problem> {
     let inside = ops.inside()?;
     let person = identify(inside, headers).ok_or_else(|| {
         Problem::new(
@@ -29,7 +29,7 @@ pub(super) fn admin<'a>(
 }
 
 /// Authenticates the caller, without checking the caller's role.
-pub(super) fn identify(inside: &Inside, headers: &HeaderMap) -> Option<Person> {
+pub(super) fn identify(inside: &AdminBackend, headers: &HeaderMap) -> Option<Person> {
     let bearer = headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
     inside.admit.admit(bearer.trim())
 }

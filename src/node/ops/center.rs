@@ -17,7 +17,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
-use super::trail::Trail;
+use super::trail::AuditTrail;
 use super::{Ops, Problem};
 
 /// The action in the audit line of a rejected caller.
@@ -56,7 +56,7 @@ async fn get_config_version(
     responses((status = 200, body = NewVersion), (status = 409, description = "discards_changes, restores_access")))]
 async fn apply_config(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     params: Params,
     body: Bytes,

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::closed;
-use super::trail::Trail;
+use super::trail::AuditTrail;
 use super::{Ops, Problem};
 pub use holdfast_outbound::outbound::channels::setup::{
     Checked, FurtherTemplate, TestProgress, TestRequest, WebhookSetup,
@@ -38,7 +38,7 @@ pub struct CheckRequest {
 
 async fn check(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     Path(name): Path<String>,
     headers: HeaderMap,
     body: Bytes,

@@ -56,7 +56,7 @@ pub struct Person {
 }
 
 /// Authenticates the bearer token of a request.
-pub trait Admit: Send + Sync + 'static {
+pub trait Authenticator: Send + Sync + 'static {
     /// The caller, or `None` if the token or key is invalid or expired.
     fn admit(&self, bearer: &str) -> Option<Person>;
 
@@ -70,7 +70,7 @@ pub trait Admit: Send + Sync + 'static {
 pub type Check = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 
 /// The backend of the admin routes. The backend is available once the store is open.
-pub struct Inside {
+pub struct AdminBackend {
     /// Reads and applies the configuration.
     pub router: Arc<dyn StaffRouter>,
     /// The file store, if there is one.
@@ -78,7 +78,7 @@ pub struct Inside {
     /// The messaging channels.
     pub channels: Option<Arc<Channels>>,
     /// Authenticates callers.
-    pub admit: Arc<dyn Admit>,
+    pub admit: Arc<dyn Authenticator>,
     /// The operations on the cluster; `None` on a single node.
     pub cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether drills are enabled.
@@ -94,7 +94,7 @@ pub struct Inside {
 pub struct Ops {
     lifecycle: Lifecycle,
     runtime: Arc<dyn Runtime>,
-    inside: Arc<OnceLock<Inside>>,
+    inside: Arc<OnceLock<AdminBackend>>,
     /// The additional check of `/readyz`.
     check: Arc<OnceLock<Check>>,
     drill: drill::Held,
@@ -119,7 +119,7 @@ impl Ops {
     }
 
     /// Enables the admin routes.
-    pub fn open(&self, inside: Inside) {
+    pub fn open(&self, inside: AdminBackend) {
         let router = Arc::clone(&inside.router);
         metrics::before_scrape(move || {
             let version = i64::try_from(router.center().version).unwrap_or(i64::MAX);
@@ -157,7 +157,7 @@ impl Ops {
             .with_state(self.clone())
     }
 
-    fn inside(&self) -> Result<&Inside, Problem> {
+    fn inside(&self) -> Result<&AdminBackend, Problem> {
         self.inside.get().ok_or_else(|| {
             Problem::new(StatusCode::SERVICE_UNAVAILABLE, "closing", "this node is starting; retry shortly")
                 .retry(1)

@@ -18,7 +18,7 @@ use holdfast_shard_api::api::{Principal, RecordQuery, RequestError, StaffRouter}
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::closed;
-use super::trail::Trail;
+use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::node::replay::recorded::{SessionWaits, shifts};
 use crate::node::replay::{PERIOD_MAX, Roster, Wait, WaitPage};
@@ -39,7 +39,7 @@ pub(super) fn routes() -> Router<Ops> {
 /// The waits of the sessions that started from `from` until `to`, newest first and paged by `cursor`.
 async fn waits(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     uri: Uri,
 ) -> Result<Json<WaitPage>, Problem> {

@@ -18,7 +18,7 @@ use utoipa_axum::router::OpenApiRouter;
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::{base, closed, missing, refused, toml_response};
-use super::trail::Trail;
+use super::trail::AuditTrail;
 use super::{Ops, Problem};
 
 /// The action in the audit line of a rejected caller.
@@ -57,7 +57,7 @@ async fn get_responses_version(
     params(("If-Match" = String, Header)), responses((status = 200, body = NewVersion)))]
 async fn apply_responses(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
@@ -86,7 +86,7 @@ async fn apply_responses(
     responses((status = 200, body = String, description = "The file's id, for the document's inline table `files`")))]
 async fn store_file(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     body: Body,
 ) -> Result<String, Problem> {

@@ -19,7 +19,7 @@ use tokio::sync::Semaphore;
 use super::super::logs::audit;
 use super::admin::admin;
 use super::replay::{malformed, parameter};
-use super::trail::Trail;
+use super::trail::AuditTrail;
 use super::{Ops, Problem};
 
 /// The actions in audit lines.
@@ -165,7 +165,7 @@ async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<J
 /// Stores the request. The maintenance task performs it, on whichever node it runs.
 async fn rebuild(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Rebuild>), Problem> {

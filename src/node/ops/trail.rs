@@ -17,12 +17,12 @@ use super::admin::identify;
 use super::{Ops, Person, Problem};
 
 /// Extracts the audit log, with the origin of the request.
-pub(super) struct Trail {
+pub(super) struct AuditTrail {
     log: Option<AuditLog>,
     origin: Origin,
 }
 
-impl FromRequestParts<Ops> for Trail {
+impl FromRequestParts<Ops> for AuditTrail {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, ops: &Ops) -> Result<Self, Infallible> {
@@ -30,7 +30,7 @@ impl FromRequestParts<Ops> for Trail {
     }
 }
 
-impl Trail {
+impl AuditTrail {
     fn of(parts: &Parts, ops: &Ops) -> Self {
         let inside = ops.inside.get();
         let origin = inside.map(|inside| inside.admit.origin(parts)).unwrap_or_default();
@@ -72,7 +72,7 @@ pub(super) fn outcome<T>(result: &Result<T, Problem>) -> Outcome {
 /// Middleware that records each request that is rejected because its caller is not an admin.
 pub(super) async fn record_rejections(State(ops): State<Ops>, request: Request, next: Next) -> Response {
     let (parts, body) = request.into_parts();
-    let Trail { log, origin } = Trail::of(&parts, &ops);
+    let AuditTrail { log, origin } = AuditTrail::of(&parts, &ops);
     let person = ops.inside.get().and_then(|inside| identify(inside, &parts.headers));
     let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
     let route = format!("{} {pattern}", parts.method);

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
-use holdfast::cassandra::schema::notes::{Book, Lease};
+use holdfast::cassandra::schema::notes::{Lease, StepsTable};
 use holdfast::cassandra::schema::runner::Progress;
 use holdfast::cassandra::schema::steps::{STEPS, WHOLE, named, statements};
 use holdfast::cassandra::schema::{self, SchemaError, SchemaStatus};
@@ -115,8 +115,10 @@ async fn two_runners_execute_each_statement_once() {
     fresh.run(&format!("CREATE KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     let (one, two) = tokio::join!(fresh.apply(fresh.config()), fresh.apply(fresh.config()));
     assert_eq!(one.expect("runner 1 succeeds") + two.expect("runner 2 succeeds"), all());
-    let state =
-        Book::of(&fresh.session, &fresh.options.keyspace).read().await.expect("the read should succeed");
+    let state = StepsTable::of(&fresh.session, &fresh.options.keyspace)
+        .read()
+        .await
+        .expect("the read should succeed");
     assert_eq!(state.lease, None, "the lease is released");
     assert!(state.notes.values().all(|note| note.statements == note.of));
 }
@@ -124,7 +126,7 @@ async fn two_runners_execute_each_statement_once() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn interrupted_migration_resumes() {
     let Some(fresh) = Fresh::of("killed").await else { return };
-    let book = Book::of(&fresh.session, &fresh.options.keyspace);
+    let book = StepsTable::of(&fresh.session, &fresh.options.keyspace);
     let mut runs = 0;
     loop {
         runs += 1;
@@ -159,7 +161,7 @@ async fn interrupted_migration_resumes() {
 async fn lease_is_taken_over_after_expiry() {
     let Some(fresh) = Fresh::of("lease").await else { return };
     fresh.run(&format!("CREATE KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
-    let book = Book::of(&fresh.session, &fresh.options.keyspace);
+    let book = StepsTable::of(&fresh.session, &fresh.options.keyspace);
     book.make().await.expect("the schema_steps table should be created");
     let lease = |owner: &str, seconds| Lease {
         run: Uuid::from_u128(fresh.runtime.random()),

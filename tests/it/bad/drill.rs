@@ -11,8 +11,8 @@ use crate::support::node::Plan;
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
-async fn harm(node: &Node, drill: &str, harm: Value, for_ms: u64) -> Answer {
-    let body = json!({ "drill": drill, "harm": harm, "for_ms": for_ms });
+async fn fault(node: &Node, drill: &str, fault: Value, for_ms: u64) -> Answer {
+    let body = json!({ "drill": drill, "harm": fault, "for_ms": for_ms });
     node.admin("POST", "/v1/drill").json(&body).send().await
 }
 
@@ -34,7 +34,7 @@ fn is_frozen(node: &Node) -> bool {
 async fn a_frozen_node_resumes_by_itself() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    harm(&node, "a", json!("freeze"), 1_500).await.good();
+    fault(&node, "a", json!("freeze"), 1_500).await.good();
     until("the node to freeze", || ready(is_frozen(&node).then_some(()))).await;
     customer.send("m1", "are you there?").await.good();
     assert!(!is_frozen(&node));
@@ -46,11 +46,11 @@ async fn a_node_that_kills_itself_loses_nothing() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before").await.good();
-    harm(&node, "a", json!("kill"), 0).await.good();
+    fault(&node, "a", json!("kill"), 0).await.good();
     assert!(!node.ended().await.success());
     node.start_again().await;
     assert_eq!(last(&customer).await, "before");
-    harm(&node, "a", json!("stop"), 0).await.good();
+    fault(&node, "a", json!("stop"), 0).await.good();
     assert!(node.ended().await.success());
 }
 
@@ -58,7 +58,7 @@ async fn a_node_that_kills_itself_loses_nothing() {
 async fn a_full_store_fault_rejects_sends_until_the_drill_ends() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    harm(&node, "a", json!("full_store"), 60_000).await.good();
+    fault(&node, "a", json!("full_store"), 60_000).await.good();
     let refused = customer.send("m1", "hello").await;
     assert_eq!((refused.status, refused.code().as_str()), (503, "store_full"));
     node.admin("DELETE", "/v1/drill").send().await.good();
@@ -71,14 +71,17 @@ async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
     let node = Node::start().await;
     let anybody = http_request("POST", &format!("{}/v1/drill", node.ops()));
     assert_eq!(anybody.json(&json!({})).send().await.status, 401);
-    let outcome = async |harm: Answer| (harm.status, harm.code());
+    let outcome = async |fault: Answer| (fault.status, fault.code());
     let hour = json!({ "clock": { "ahead_ms": 3_600_000 } });
-    assert_eq!(outcome(harm(&node, "a", hour, 1_000).await).await, (422, "out_of_range".into()));
-    assert_eq!(outcome(harm(&node, "a", json!("hold"), 3_600_000).await).await, (422, "out_of_range".into()));
-    assert_eq!(outcome(harm(&node, "a", json!("drown"), 1).await).await, (400, "bad_request".into()));
-    assert_eq!(outcome(harm(&node, "a", json!("cut_peers"), 1).await).await, (409, "no_cluster".into()));
-    harm(&node, "a", json!("hold"), 60_000).await.good();
-    assert_eq!(outcome(harm(&node, "b", json!("kill"), 0).await).await, (409, "drilled".into()));
+    assert_eq!(outcome(fault(&node, "a", hour, 1_000).await).await, (422, "out_of_range".into()));
+    assert_eq!(
+        outcome(fault(&node, "a", json!("hold"), 3_600_000).await).await,
+        (422, "out_of_range".into())
+    );
+    assert_eq!(outcome(fault(&node, "a", json!("drown"), 1).await).await, (400, "bad_request".into()));
+    assert_eq!(outcome(fault(&node, "a", json!("cut_peers"), 1).await).await, (409, "no_cluster".into()));
+    fault(&node, "a", json!("hold"), 60_000).await.good();
+    assert_eq!(outcome(fault(&node, "b", json!("kill"), 0).await).await, (409, "drilled".into()));
     let status = node.admin("GET", "/v1/drill").send().await.good();
     assert_eq!((&status["allowed"], &status["drill"]), (&json!(true), &json!("a")));
 }
@@ -86,6 +89,6 @@ async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
 #[tokio::test]
 async fn a_node_rejects_faults_if_drills_are_disabled() {
     let node = Plan::new().set("HOLDFAST_NODE__DRILLS", "false").start().await;
-    let refused = harm(&node, "a", json!("kill"), 0).await;
+    let refused = fault(&node, "a", json!("kill"), 0).await;
     assert_eq!((refused.status, refused.code().as_str()), (403, "no_drills"));
 }

@@ -57,7 +57,7 @@ impl DrillCut {
 
 #[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
 fn poll_delay() -> Sleep {
-    tokio::time::sleep_until(Instant::now() + limits::CUT_GLANCE)
+    tokio::time::sleep_until(Instant::now() + limits::PARTITION_POLL)
 }
 
 /// One half of a connection, subject to simulated partitions.

@@ -105,7 +105,7 @@ pub async fn finish(rows: &dyn Rows, taken: &Cluster) -> Result<bool, Generation
 ///
 /// # Errors
 /// The store failed. It is safe to retry.
-pub async fn is_in_force(rows: &dyn Rows, generation: u32) -> Result<bool, GenerationError> {
+pub async fn is_active(rows: &dyn Rows, generation: u32) -> Result<bool, GenerationError> {
     let Some((stored, _)) = read(rows).await? else { return Ok(false) };
     if generation == stored.generation {
         return finish(rows, &stored).await;

@@ -49,7 +49,7 @@ pub fn play(commands: &Commands, lasts: Duration) -> Result<()> {
 /// # Errors
 /// The command cannot be started, or fails.
 #[expect(clippy::disallowed_methods, reason = "a separate process that only waits")]
-pub fn mend(within: Duration, command: &str) -> Result<()> {
+pub fn repair(within: Duration, command: &str) -> Result<()> {
     let (gone, closed) = std::sync::mpsc::channel::<()>();
     std::thread::spawn(move || {
         let _ = std::io::stdin().read_to_end(&mut Vec::new());

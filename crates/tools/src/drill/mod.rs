@@ -28,7 +28,7 @@ use tokio::signal::unix::{SignalKind, signal};
 
 pub use args::DrillArgs;
 pub use client::ClientDrillArgs;
-pub use custom::mend;
+pub use custom::repair;
 
 use crate::clock::{Clock, random};
 use crate::load::Playing;

@@ -9,7 +9,7 @@ use holdfast_pauses::window::{Span, UnixMicros};
 use super::guard::Guard;
 use super::nodes::status::Status;
 use super::nodes::{Nodes, margin};
-use super::scenario::{Scenario, Whom};
+use super::scenario::{Scenario, TargetNodes};
 use super::{Drill, custom, flood};
 use crate::clock::Clock;
 use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
@@ -93,7 +93,7 @@ impl Drill<'_> {
     }
 
     async fn inject_fault(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
-        if scenario.whom() == Whom::Each {
+        if scenario.target_nodes() == TargetNodes::Each {
             return self.each(scenario, victims).await;
         }
         match (scenario, scenario.fault()) {

@@ -51,7 +51,7 @@ pub enum Scenario {
 
 /// Which nodes a scenario targets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Whom {
+pub enum TargetNodes {
     Nobody,
     /// The node with the most shards, excluding the leader if possible.
     Owner,
@@ -86,13 +86,13 @@ impl Scenario {
 
     /// The nodes that the scenario targets.
     #[must_use]
-    pub fn whom(self) -> Whom {
+    pub fn target_nodes(self) -> TargetNodes {
         match self {
-            Self::Noop | Self::Custom => Whom::Nobody,
-            Self::KillLeader => Whom::Leader,
-            Self::KillTwo => Whom::TwoOwners,
-            Self::SlowStore | Self::FullStore => Whom::All,
-            Self::Rolling => Whom::Each,
+            Self::Noop | Self::Custom => TargetNodes::Nobody,
+            Self::KillLeader => TargetNodes::Leader,
+            Self::KillTwo => TargetNodes::TwoOwners,
+            Self::SlowStore | Self::FullStore => TargetNodes::All,
+            Self::Rolling => TargetNodes::Each,
             Self::Kill
             | Self::Freeze
             | Self::Flap
@@ -103,7 +103,7 @@ impl Scenario {
             | Self::CutStore
             | Self::Clock
             | Self::Drain
-            | Self::Flood => Whom::Owner,
+            | Self::Flood => TargetNodes::Owner,
         }
     }
 
@@ -191,7 +191,7 @@ mod tests {
             assert!(!scenario.words().is_empty(), "{}", scenario.name());
             assert_eq!(
                 scenario.fault().is_some(),
-                scenario.whom() != Whom::Nobody && *scenario != Scenario::Flood
+                scenario.target_nodes() != TargetNodes::Nobody && *scenario != Scenario::Flood
             );
         }
         assert_eq!(Scenario::from_str("kill-leader", false), Ok(Scenario::KillLeader));

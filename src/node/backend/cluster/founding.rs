@@ -150,7 +150,7 @@ impl Founding<'_> {
         }
         let generation = stored.row.generation;
         cluster.bootstrap(generation, limits::SHARDS, Duration::from_millis(limits::FOUND_WITHIN)).await?;
-        let is_in = self.is_in_force(generation, stored).await?;
+        let is_in = self.is_active(generation, stored).await?;
         if is_in {
             tracing::info!(generation, "this node bootstrapped the cluster");
         }
@@ -179,7 +179,7 @@ impl Founding<'_> {
                 joined = cluster.join(&via, self.join_timeout(&stored.row)) => joined,
             };
             match joined {
-                Ok(()) => return self.is_in_force(cluster.map().map.generation(), stored).await,
+                Ok(()) => return self.is_active(cluster.map().map.generation(), stored).await,
                 Err(JoinError::NobodyAnswered(why)) => {
                     if let Some(is_in) = self.handle_join_timeout(cluster, stored, &why).await? {
                         return Ok(is_in);
@@ -206,7 +206,7 @@ impl Founding<'_> {
         let status = cluster.status();
         let view = cluster.map();
         let is_obsolete = if view.map.is_founded() {
-            !self.is_in_force(view.map.generation(), stored).await?
+            !self.is_active(view.map.generation(), stored).await?
         } else {
             // Detects that this node crashed during a bootstrap, before it wrote the generation to the Raft
             // log. No peer was admitted, so the log can be discarded.
@@ -220,10 +220,10 @@ impl Founding<'_> {
     }
 
     /// Whether `generation` is current in the store. Also marks a newly bootstrapped generation as finished.
-    async fn is_in_force(&self, generation: u32, stored: &mut Stored) -> anyhow::Result<bool> {
+    async fn is_active(&self, generation: u32, stored: &mut Stored) -> anyhow::Result<bool> {
         let is_in = loop {
             if let Some(is_current) =
-                self.retryable(generation::is_in_force(&*self.rows, generation).await).await?
+                self.retryable(generation::is_active(&*self.rows, generation).await).await?
             {
                 break is_current;
             }

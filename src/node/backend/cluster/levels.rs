@@ -80,13 +80,13 @@ fn due(map: &Map, stored: u32) -> Option<u32> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::super::maps::Story;
+    use super::super::super::maps::IndexedMap;
     use super::*;
 
     #[test]
     fn only_the_first_level_is_raised_automatically() {
         assert_eq!(due(&Map::default(), 1), None);
-        let mut story = Story::begin();
+        let mut story = IndexedMap::begin();
         story.join("old", 1);
         story.join("new", 2);
         assert_eq!(due(&story.map, 1), Some(1));

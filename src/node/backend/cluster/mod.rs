@@ -42,14 +42,14 @@ use secrecy::ExposeSecret as _;
 use self::admin::RaftAdmin;
 use self::founding::Founding;
 use self::ownership_log::RaftOwnershipLog;
-use self::peers::{ForEdges, LinkedPeers, LinkedRelay, Served};
+use self::peers::{ForEdges, LinkedPeers, LinkedRelay, PeerHandler};
 use self::threads::RaftThread;
 use self::transport::{Pipes, RaftTransport};
 use self::watching::Watcher;
 use super::super::assembly::Peering;
 use super::super::config::Settings;
 use super::super::lifecycle::Lifecycle;
-use super::super::listeners::Mutual;
+use super::super::listeners::MutualTls;
 use super::super::ops;
 use super::Stop;
 use super::pods;
@@ -88,8 +88,8 @@ struct PeerNetwork {
     dialer: Dialer,
     links: Arc<Links>,
     port: Arc<Port>,
-    served: Arc<Served>,
-    served_edges: Arc<Served>,
+    served: Arc<PeerHandler>,
+    served_edges: Arc<PeerHandler>,
     pipes: Arc<Pipes>,
     detector: Arc<Detector>,
     observed: Arc<watching::LinkObserver>,
@@ -197,7 +197,7 @@ fn raft_config(settings: &Settings, address: &str) -> holdfast_cluster::Config {
 fn wires(
     (settings, apart): (&Settings, Arc<RaftThread>),
     stored: &[u8; 32],
-    tls: Option<&Mutual>,
+    tls: Option<&MutualTls>,
 ) -> anyhow::Result<PeerNetwork> {
     // Without a configured secret, derive one that only nodes with access to the store know.
     let secret = match &settings.secret {
@@ -212,12 +212,12 @@ fn wires(
         None => Identity::new(cluster, name, &secret)?,
     };
     let counters = Arc::<LinkCounters>::default();
-    let dialer = Dialer::new(identity.clone(), tls.map(Mutual::outward), counters.clone());
+    let dialer = Dialer::new(identity.clone(), tls.map(MutualTls::outward), counters.clone());
     let detector =
         Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
     detector.set_round_trip(settings.round_trip().unwrap_or_default());
-    let served = Arc::<Served>::default();
-    let served_edges = Arc::<Served>::default();
+    let served = Arc::<PeerHandler>::default();
+    let served_edges = Arc::<PeerHandler>::default();
     let pipes = Arc::new(Pipes::new(apart));
     let observed = Arc::<watching::LinkObserver>::default();
     let tell = observed.clone();
@@ -235,7 +235,7 @@ fn wires(
         })),
         beats: Some(detector.beats()),
     };
-    let port = Port::new(identity.clone(), services, tls.map(Mutual::inward), counters);
+    let port = Port::new(identity.clone(), services, tls.map(MutualTls::inward), counters);
     if let Some(tls) = tls {
         tls.serves(port.clone());
     }

@@ -141,7 +141,7 @@ impl IndexPeers for LinkedIndexes {
 pub(in crate::node::backend) struct LinkedRelay {
     pub(super) me: String,
     pub(super) links: Arc<Links>,
-    pub(super) served: Arc<Served>,
+    pub(super) served: Arc<PeerHandler>,
     pub(super) cluster: Cluster,
 }
 
@@ -198,13 +198,13 @@ pub(super) struct ForEdges {
 
 /// Handles requests from other nodes or edges, once the shards have started.
 #[derive(Default)]
-pub(super) struct Served {
+pub(super) struct PeerHandler {
     shards: OnceLock<(PeerServer, Option<ForEdges>)>,
     /// Handles relayed requests. Never set for edges.
     api: OnceLock<Weak<ApiState>>,
 }
 
-impl Served {
+impl PeerHandler {
     /// Starts serving. `for_edges` is set on the handler for edges.
     pub(super) fn serves(&self, serve: PeerServer, for_edges: Option<ForEdges>) {
         // This cannot fail, because a node starts its shards only once.
@@ -238,7 +238,7 @@ fn refused() -> CallRejection {
     CallRejection { code: NOT_SERVED, body: Bytes::new() }
 }
 
-impl Handler for Served {
+impl Handler for PeerHandler {
     fn call(
         &self,
         from: PeerId,

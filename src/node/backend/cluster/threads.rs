@@ -17,9 +17,9 @@ pub(super) struct RaftThread {
 }
 
 /// Shuts the runtime down on drop, without waiting for its tasks.
-struct Owned(Option<Threads>);
+struct RuntimeGuard(Option<Threads>);
 
-impl Drop for Owned {
+impl Drop for RuntimeGuard {
     fn drop(&mut self) {
         self.0.take().into_iter().for_each(Threads::shutdown_background);
     }
@@ -32,7 +32,7 @@ impl RaftThread {
             Builder::new_multi_thread().worker_threads(1).enable_all().thread_name("agreement").build()?;
         let handle = threads.handle().clone();
         let over = CancellationToken::new();
-        let owned = Owned(Some(threads));
+        let owned = RuntimeGuard(Some(threads));
         let ended = over.clone();
         runtime.spawn(Box::pin(async move {
             ended.cancelled().await;

@@ -12,7 +12,7 @@ use tempfile::TempDir;
 
 use super::*;
 use crate::node::config::PeerTls;
-use crate::node::listeners::Renew as _;
+use crate::node::listeners::ReloadableTls as _;
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -39,7 +39,7 @@ impl Authority {
 struct TestMember {
     wires: PeerNetwork,
     cluster: Cluster,
-    mutual: Option<Arc<Mutual>>,
+    mutual: Option<Arc<MutualTls>>,
     address: SocketAddr,
     folder: TempDir,
 }
@@ -62,7 +62,7 @@ impl TestMember {
                 ca: file("ca.pem"),
                 name: None,
             };
-            Arc::new(Mutual::open(files).expect("the TLS files should be valid"))
+            Arc::new(MutualTls::open(files).expect("the TLS files should be valid"))
         });
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
         let address = socket.local_addr().expect("the socket should be bound");

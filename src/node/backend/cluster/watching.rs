@@ -254,7 +254,7 @@ pub(super) async fn hand_over_leadership(cluster: &Cluster) {
 
 #[cfg(test)]
 mod tests {
-    use super::super::super::maps::Story;
+    use super::super::super::maps::IndexedMap;
     use super::*;
 
     #[test]
@@ -271,7 +271,7 @@ mod tests {
 
     #[test]
     fn only_unexpected_loss_of_leader_triggers_election() {
-        let mut story = Story::begin();
+        let mut story = IndexedMap::begin();
         let incarnation = story.join("a", 1);
         let a = PeerId::new("a", incarnation.0);
         let leader = NodeName::from("a");
@@ -288,7 +288,7 @@ mod tests {
 
     #[test]
     fn a_follower_that_is_leaving_starts_no_election() {
-        let mut story = Story::begin();
+        let mut story = IndexedMap::begin();
         let leader = PeerId::new("a", story.join("a", 1).0);
         let name = NodeName::from("a");
         let incarnation = story.join("b", 1);
@@ -305,7 +305,7 @@ mod tests {
 
     #[test]
     fn ended_incarnation_cannot_evict() {
-        let mut story = Story::begin();
+        let mut story = IndexedMap::begin();
         let incarnation = story.join("a", 1);
         let first = PeerId::new("a", incarnation.0);
         assert!(is_active_incarnation(&story.map, &first));

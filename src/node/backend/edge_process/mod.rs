@@ -20,10 +20,10 @@ use holdfast_store::runtime::Runtime;
 use secrecy::ExposeSecret as _;
 
 use self::listening::Subscriptions;
-use super::super::assembly::{Build, Built, Peering};
+use super::super::assembly::{Build, BuiltBackend, Peering};
 use super::super::config::Settings;
 use super::super::lifecycle::Lifecycle;
-use super::super::listeners::Mutual;
+use super::super::listeners::MutualTls;
 use super::cluster::figures;
 use super::cluster::peers::LinkedPeers;
 use super::{audit, client_rules, part};
@@ -37,7 +37,7 @@ impl Build for Outside {
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
         (lifecycle, peer): (Lifecycle, Peering),
-    ) -> BoxFuture<anyhow::Result<Built>> {
+    ) -> BoxFuture<anyhow::Result<BuiltBackend>> {
         let settings = settings.clone();
         Box::pin(async move { start(&settings, runtime, (&lifecycle, peer.tls)).await })
     }
@@ -47,12 +47,12 @@ impl Build for Outside {
 async fn start(
     settings: &Settings,
     runtime: Arc<dyn Runtime>,
-    (lifecycle, tls): (&Lifecycle, Option<Arc<Mutual>>),
-) -> anyhow::Result<Built> {
+    (lifecycle, tls): (&Lifecycle, Option<Arc<MutualTls>>),
+) -> anyhow::Result<BuiltBackend> {
     let secret = settings.edge_secret.as_ref().context("an edge requires a secret")?.expose_secret();
     let identity = Identity::of_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
     let counters = Arc::<LinkCounters>::default();
-    let dialer = Dialer::new(identity, tls.as_deref().map(Mutual::outward), counters.clone());
+    let dialer = Dialer::new(identity, tls.as_deref().map(MutualTls::outward), counters.clone());
     // Link state changes are ignored, because a node's stream of cluster updates shows whether it is
     // reachable.
     let links = Links::new(dialer.clone(), Arc::new(|_, _| {}));
@@ -80,7 +80,7 @@ async fn start(
         figures::wires(&kept, &counters);
         figures::record_edge(&counted);
     });
-    Ok(Built {
+    Ok(BuiltBackend {
         public: holdfast_api::public(shared.clone()),
         within: None,
         check: Arc::new(move || ready(&edge_view)),

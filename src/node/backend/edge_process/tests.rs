@@ -141,7 +141,7 @@ async fn node_at(
             stop: member.stop,
             close: Box::new(|| -> BoxFuture<()> { Box::pin(std::future::ready(())) }),
         };
-        let Built { public, within, .. } =
+        let BuiltBackend { public, within, .. } =
             built(settings, runtime.clone(), running).expect("the backend should be built");
         Node {
             address,
@@ -155,7 +155,7 @@ async fn node_at(
     .await
 }
 
-async fn edge(name: &'static str, join: Vec<String>) -> Process<Built> {
+async fn edge(name: &'static str, join: Vec<String>) -> Process<BuiltBackend> {
     Process::start(async move {
         let settings = settings(name, &join);
         let lifecycle = Lifecycle::default();

@@ -235,12 +235,12 @@ mod tests {
     use axum::http::{HeaderMap, StatusCode, Uri};
     use holdfast_cluster::ownership::{Command, Reason};
 
-    use super::super::maps::Story;
+    use super::super::maps::IndexedMap;
     use super::*;
 
     #[test]
     fn evicted_node_is_reported_once() {
-        let mut story = Story::begin();
+        let mut story = IndexedMap::begin();
         story.join("a", 1);
         let incarnation = story.join("b", 1);
         assert_eq!(due(&story.map, &BTreeSet::new()), []);
@@ -253,7 +253,7 @@ mod tests {
 
     #[test]
     fn the_oldest_active_node_of_a_site_removes_its_pods() {
-        let mut story = Story::begin();
+        let mut story = IndexedMap::begin();
         let incarnation = story.join("b", 1);
         story.join("a", 1);
         assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("b")));

@@ -13,7 +13,7 @@ use holdfast_store::runtime::SystemRuntime;
 
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::routing::progress;
-use crate::node::cli::{Remote, Wrong};
+use crate::node::cli::{Remote, UsageError};
 use crate::node::exit::Exit;
 
 /// The most bytes of an export, and of a certificate or key.
@@ -127,7 +127,7 @@ fn replace(file: &Path, text: &str) -> std::io::Result<()> {
 
 async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
     let records = export_file::read(&read_text(file, EXPORT_BYTES)?)
-        .map_err(|error| Wrong(format!("{}: {error}; nothing was replayed", file.display())))?;
+        .map_err(|error| UsageError(format!("{}: {error}; nothing was replayed", file.display())))?;
     let (holds, requests) = records.split_at(records.partition_point(|record| record.hold.is_some()));
     let node = Node::of(node)?;
     let bar = progress(Some(records.len()), "holds and requests");
@@ -190,13 +190,16 @@ fn verify(file: &Path, key_file: &Path) -> anyhow::Result<Exit> {
             eprintln!("The signature is valid.");
             Ok(Exit::Stopped)
         }
-        Err(error @ VerifyError::InvalidKey) => Err(Wrong(format!("{}: {error}", key_file.display())).into()),
+        Err(error @ VerifyError::InvalidKey) => {
+            Err(UsageError(format!("{}: {error}", key_file.display())).into())
+        }
         Err(error) => bail!("{}: {error}", file.display()),
     }
 }
 
-fn read_text(file: &Path, limit: u64) -> Result<String, Wrong> {
-    let wrong = |problem: &dyn std::fmt::Display| Wrong(format!("cannot read {}: {problem}", file.display()));
+fn read_text(file: &Path, limit: u64) -> Result<String, UsageError> {
+    let wrong =
+        |problem: &dyn std::fmt::Display| UsageError(format!("cannot read {}: {problem}", file.display()));
     let mut bytes = Vec::new();
     let read = std::fs::File::open(file).and_then(|opened| opened.take(limit + 1).read_to_end(&mut bytes));
     if read.map_err(|error| wrong(&error))? as u64 > limit {

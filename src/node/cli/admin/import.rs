@@ -16,7 +16,7 @@ use serde_json::json;
 use super::retry::{is_temporary, with_retries};
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::routing::progress;
-use crate::node::cli::{Remote, Wrong};
+use crate::node::cli::{Remote, UsageError};
 use crate::node::exit::Exit;
 
 /// The most contacts that the API takes in one request.
@@ -128,7 +128,7 @@ struct Password {
 
 /// Runs the command.
 pub fn run(options: &Import) -> anyhow::Result<Exit> {
-    let file = read(&options.file).map_err(|why| Wrong(format!("{}: {why}", options.file.display())))?;
+    let file = read(&options.file).map_err(|why| UsageError(format!("{}: {why}", options.file.display())))?;
     let node = Node::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
     block_on(async {
         let preview = preview(&node, options, file).await?;

@@ -7,7 +7,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use holdfast_api::auth::password;
 use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::exit::Exit;
 
 /// The minimum length of a password, in characters.
@@ -22,7 +22,7 @@ pub fn hash_password() -> anyhow::Result<Exit> {
 /// Hashes a new password. Fails if the password is too short.
 pub fn hash_new(password: &str) -> anyhow::Result<String> {
     if password.chars().count() < SHORTEST {
-        bail!(Wrong(format!("a password must have at least {SHORTEST} characters")));
+        bail!(UsageError(format!("a password must have at least {SHORTEST} characters")));
     }
     hash(password)
 }

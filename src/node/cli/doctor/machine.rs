@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::super::super::addresses::{self, Addresses};
 use super::super::super::config::{ByteSize, FilesAt, Settings, StoreKind};
-use super::super::super::listeners::{Mutual, OpenFileLimit, Tls, open};
+use super::super::super::listeners::{MutualTls, OpenFileLimit, Tls, open};
 use crate::cassandra::preflight::{Finding, Severity};
 
 /// The code of every check, in the order in which the findings are reported. Each code is a heading in the
@@ -161,7 +161,7 @@ fn certificates(settings: &Settings) -> Finding {
     for (name, listener) in settings.listen.all() {
         let (Some(certificate), Some(key)) = (&listener.tls_certificate, &listener.tls_key) else { continue };
         let opened = match settings.listen.peer_tls() {
-            Some(files) if name == "peer" => Mutual::open(files).map(drop),
+            Some(files) if name == "peer" => MutualTls::open(files).map(drop),
             _ => Tls::open(name, certificate, key).map(drop),
         };
         match opened {

@@ -23,7 +23,7 @@ use serde_json::json;
 use super::super::backend::cassandra::{cluster_config, options, placement};
 use super::super::config::{Role, Settings, Sources, StoreKind, load};
 use super::super::exit::Exit;
-use super::Wrong;
+use super::UsageError;
 use super::remote::block_on;
 use super::schema::At;
 use crate::cassandra::connect;
@@ -70,7 +70,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     }
     let config: Option<PathBuf> = asked.at.config.clone();
     let settings = load(&Sources::of_process(config, flags))
-        .map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))?;
+        .map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))?;
     let mut findings = machine::inspect(&settings);
     let metrics = block_on(async { Ok(scrape(&settings).await) })?.unwrap_or_default();
     if settings.store.kind == StoreKind::Cassandra {

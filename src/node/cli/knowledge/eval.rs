@@ -23,7 +23,7 @@ use holdfast_store::runtime::SystemRuntime;
 use serde::Serialize;
 
 use super::{LINES, add, export, print_problems, read, wrong};
-use crate::node::cli::{Remote, Wrong};
+use crate::node::cli::{Remote, UsageError};
 use crate::node::exit::Exit;
 
 /// The deadline of each request to a model, in milliseconds. An evaluation measures results, not speed.
@@ -97,7 +97,7 @@ fn percent(text: &str) -> Result<f64, &'static str> {
 
 pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
     let name = options.questions.display().to_string();
-    let bytes = read(&options.questions).map_err(|error| Wrong(format!("{name}: {error}")))?;
+    let bytes = read(&options.questions).map_err(|error| UsageError(format!("{name}: {error}")))?;
     let (questions, warnings) = eval::questions(&name, &bytes).map_err(wrong)?;
     print_problems(&[], &warnings);
     let catalog = Arc::new(options.catalog().await?);

@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::remote::{Node, block_on};
-use super::{Remote, Wrong};
+use super::{Remote, UsageError};
 use crate::node::exit::Exit;
 
 /// The name under which articles pass between the command and a node.
@@ -100,8 +100,8 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
     }
 }
 
-fn wrong(error: impl ToString) -> Wrong {
-    Wrong(error.to_string())
+fn wrong(error: impl ToString) -> UsageError {
+    UsageError(error.to_string())
 }
 
 fn print_problems(skipped: &[Skipped], warnings: &[Warning]) {
@@ -121,8 +121,9 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
     let mut importer = Importer::new(options.base_url.as_deref(), options.unit.clone()).map_err(wrong)?;
     options.paths.iter().for_each(|path| add(&mut importer, path));
     let prune_limit = importer.prune_limit().filter(|_| options.prune);
-    let (imported, warnings) =
-        importer.finish(options.prune).map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
+    let (imported, warnings) = importer
+        .finish(options.prune)
+        .map_err(|error| UsageError(format!("nothing was changed: {error}")))?;
     print_problems(&imported.skipped, &warnings);
     let mut lines = String::new();
     for article in &imported.articles {
@@ -147,7 +148,7 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
     if let Some(limit) = prune_limit {
         let preview: Changes = node.send(request(true)).await?.json().await?;
         let removed = preview.changes.iter().filter(|it| it.change == "removed").count();
-        limit.check(removed).map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
+        limit.check(removed).map_err(|error| UsageError(format!("nothing was changed: {error}")))?;
     }
     let Changes { version, changes, kept_internal } =
         node.send(request(options.dry_run)).await?.json().await?;

@@ -10,7 +10,7 @@ use indicatif::ProgressBar;
 
 use crate::node::cli::remote::Node;
 use crate::node::cli::routing::progress;
-use crate::node::cli::{Remote, Wrong};
+use crate::node::cli::{Remote, UsageError};
 use crate::node::exit::Exit;
 use crate::node::ops::statistics::{Activity, CheckPage, DateRange, Rebuild, Status};
 
@@ -55,9 +55,9 @@ pub struct Options {
 }
 
 impl Options {
-    fn range(&self) -> Result<DateRange, Wrong> {
+    fn range(&self) -> Result<DateRange, UsageError> {
         let range = DateRange { from: self.from.clone(), to: self.to.clone() };
-        range.days().map(|_| range).map_err(Wrong)
+        range.days().map(|_| range).map_err(UsageError)
     }
 }
 

@@ -1,5 +1,5 @@
 //! TLS certificates that are reloaded when their files change. If the new files are invalid, the old
-//! certificate stays active. [`Tls`] is for a listener, and [`Mutual`] is for the links between nodes.
+//! certificate stays active. [`Tls`] is for a listener, and [`MutualTls`] is for the links between nodes.
 
 mod mutual;
 
@@ -14,7 +14,7 @@ use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::TlsAcceptor;
 
-pub use mutual::Mutual;
+pub use mutual::MutualTls;
 
 /// Why a certificate cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -31,13 +31,13 @@ pub enum TlsError {
 }
 
 /// A TLS configuration that can be reloaded from its files.
-pub trait Renew: Send + Sync {
+pub trait ReloadableTls: Send + Sync {
     /// Reloads the files if they have changed, and returns whether a new configuration is now active.
     fn reload(&self) -> Result<bool, TlsError>;
 }
 
 /// The modification times of the certificate and the key.
-type Changed = (Option<SystemTime>, Option<SystemTime>);
+type ModifiedTimes = (Option<SystemTime>, Option<SystemTime>);
 
 /// The TLS configuration of one listener.
 #[derive(Debug)]
@@ -46,7 +46,7 @@ pub struct Tls {
     certificate: PathBuf,
     key: PathBuf,
     config: ArcSwap<ServerConfig>,
-    seen: Mutex<Changed>,
+    seen: Mutex<ModifiedTimes>,
 }
 
 impl Tls {
@@ -63,7 +63,7 @@ impl Tls {
     }
 }
 
-impl Renew for Tls {
+impl ReloadableTls for Tls {
     fn reload(&self) -> Result<bool, TlsError> {
         let now = changed(&self.certificate, &self.key);
         if *self.seen.lock() == now {
@@ -75,7 +75,7 @@ impl Renew for Tls {
     }
 }
 
-fn changed(certificate: &Path, key: &Path) -> Changed {
+fn changed(certificate: &Path, key: &Path) -> ModifiedTimes {
     (changed_at(certificate), changed_at(key))
 }
 

@@ -11,16 +11,16 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
 use super::super::super::config::PeerTls;
-use super::{Renew, TlsError, certificates, changed_at, ends, pair, problem, report_expiry};
+use super::{ReloadableTls, TlsError, certificates, changed_at, ends, pair, problem, report_expiry};
 
 /// The modification times of the certificate, the key and the CA file.
-type Changed = [Option<SystemTime>; 3];
+type ModifiedTimes = [Option<SystemTime>; 3];
 
 /// A node's TLS configuration for inbound and outbound peer connections.
 #[derive(Debug)]
-pub struct Mutual {
+pub struct MutualTls {
     files: PeerTls,
-    seen: Mutex<Changed>,
+    seen: Mutex<ModifiedTimes>,
     /// For inbound connections.
     inward: Mutex<Arc<ServerConfig>>,
     /// For outbound connections.
@@ -30,7 +30,7 @@ pub struct Mutual {
     port: Mutex<Option<Arc<Port>>>,
 }
 
-impl Mutual {
+impl MutualTls {
     /// Loads the files.
     pub fn open(files: PeerTls) -> Result<Self, TlsError> {
         let seen = Mutex::new(changed(&files));
@@ -58,7 +58,7 @@ impl Mutual {
     }
 }
 
-impl Renew for Mutual {
+impl ReloadableTls for MutualTls {
     fn reload(&self) -> Result<bool, TlsError> {
         let now = changed(&self.files);
         if *self.seen.lock() == now {
@@ -75,7 +75,7 @@ impl Renew for Mutual {
     }
 }
 
-fn changed(files: &PeerTls) -> Changed {
+fn changed(files: &PeerTls) -> ModifiedTimes {
     [&files.certificate, &files.key, &files.ca].map(|file| changed_at(file))
 }
 

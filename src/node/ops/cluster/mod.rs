@@ -18,8 +18,8 @@ use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
-use super::trail::{self, Trail};
-use super::{Inside, Ops, Problem};
+use super::trail::{self, AuditTrail};
+use super::{AdminBackend, Ops, Problem};
 
 pub use report::{Health, Node, Phase, Raft, Report, Shard, Store, Takeover};
 
@@ -35,7 +35,7 @@ pub trait ClusterAdmin: Send + Sync + 'static {
     }
 
     /// Performs an operation on a node, and returns whether the cluster changed.
-    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, Unable>>;
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>>;
 }
 
 /// An operation on a node.
@@ -76,7 +76,7 @@ impl Act {
 
 /// Why an operation on a node failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unable {
+pub enum OperationError {
     #[error("no node has this name")]
     NoSuchNode,
     /// The operation is unsafe or pointless in the cluster's current state.
@@ -121,7 +121,7 @@ async fn status(State(ops): State<Ops>, uri: Uri, headers: HeaderMap) -> Result<
 async fn act(
     what: Act,
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     body: String,
 ) -> Result<Json<Acted>, Problem> {
@@ -134,7 +134,7 @@ async fn act(
     let done = cluster.act(what, &whom.node).await;
     let outcome = match &done {
         Ok(_) => "done",
-        Err(Unable::Unknown(_)) => "unknown",
+        Err(OperationError::Unknown(_)) => "unknown",
         Err(_) => "refused",
     };
     audit(&person.name, what.audit_action(), &whom.node, outcome);
@@ -146,7 +146,7 @@ async fn act(
     Ok(Json(Acted { node: whom.node, outcome: if changed { "done" } else { "unchanged" } }))
 }
 
-fn cluster_admin(inside: &Inside) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
+fn cluster_admin(inside: &AdminBackend) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
     inside.cluster.as_ref().ok_or_else(|| {
         Problem::new(
             StatusCode::CONFLICT,
@@ -156,11 +156,13 @@ fn cluster_admin(inside: &Inside) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
     })
 }
 
-fn problem(error: &Unable) -> Problem {
+fn problem(error: &OperationError) -> Problem {
     let detail = error.to_string();
     match error {
-        Unable::NoSuchNode => Problem::new(StatusCode::NOT_FOUND, "no_such_node", detail),
-        Unable::NotNow(_) => Problem::new(StatusCode::CONFLICT, "not_now", detail),
-        Unable::Unknown(_) => Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", detail).retry(1),
+        OperationError::NoSuchNode => Problem::new(StatusCode::NOT_FOUND, "no_such_node", detail),
+        OperationError::NotNow(_) => Problem::new(StatusCode::CONFLICT, "not_now", detail),
+        OperationError::Unknown(_) => {
+            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", detail).retry(1)
+        }
     }
 }

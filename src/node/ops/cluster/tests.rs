@@ -9,7 +9,7 @@ use tower::ServiceExt as _;
 
 use super::super::super::config::Role;
 use super::super::super::lifecycle::Lifecycle;
-use super::super::{Admit, Person};
+use super::super::{Authenticator, Person};
 use super::*;
 
 /// Operations succeed for `n1`, are rejected for `n2`, and have an unknown outcome for `n3`.
@@ -34,13 +34,13 @@ impl ClusterAdmin for Recorder {
         }
     }
 
-    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, Unable>> {
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>> {
         self.0.lock().push((act, node.to_owned()));
         let done = match node {
             "n1" => Ok(act == Act::Drain),
-            "n2" => Err(Unable::NotNow("it is up".into())),
-            "n3" => Err(Unable::Unknown("no answer".into())),
-            _ => Err(Unable::NoSuchNode),
+            "n2" => Err(OperationError::NotNow("it is up".into())),
+            "n3" => Err(OperationError::Unknown("no answer".into())),
+            _ => Err(OperationError::NoSuchNode),
         };
         Box::pin(std::future::ready(done))
     }
@@ -49,7 +49,7 @@ impl ClusterAdmin for Recorder {
 /// Accepts the tokens `admin` and `ann`. Only `admin` has the admin role.
 struct TestTokens;
 
-impl Admit for TestTokens {
+impl Authenticator for TestTokens {
     fn admit(&self, bearer: &str) -> Option<Person> {
         let admin = bearer == "admin";
         (admin || bearer == "ann").then(|| Person { name: bearer.to_owned(), admin })
@@ -59,7 +59,7 @@ impl Admit for TestTokens {
 async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     let runtime = SystemRuntime::start();
     let ops = Ops::new(Lifecycle::default(), runtime.clone());
-    ops.open(Inside {
+    ops.open(AdminBackend {
         router: router().await,
         admit: Arc::new(TestTokens),
         cluster,
@@ -72,7 +72,7 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     ops.router(Role::Node)
 }
 
-/// Returns the router that `Inside` requires. These tests never call the router.
+/// Returns the router that `AdminBackend` requires. These tests never call the router.
 async fn router() -> Arc<dyn StaffRouter> {
     holdfast_core::shard::start(SystemRuntime::start(), crate::node::temporary_store::store(), 1)
         .await

@@ -9,9 +9,9 @@ use nix::sys::signal::Signal;
 use nix::unistd::Pid;
 use serde::Deserialize;
 
-use super::super::cluster::{Act, Unable};
-use super::super::{Inside, Ops, Problem};
-use super::store::{self, Trouble};
+use super::super::cluster::{Act, OperationError};
+use super::super::{AdminBackend, Ops, Problem};
+use super::store::{self, StoreFault};
 use super::{clock, halt};
 
 /// A fault. Variant and field names are part of the API and, through `Debug`, of the audit log.
@@ -65,7 +65,7 @@ impl Fault {
 /// Injects a fault for `duration`. Returns once it is in effect or certain to take effect.
 pub(super) async fn inject(
     ops: &Ops,
-    inside: &Inside,
+    inside: &AdminBackend,
     fault: &Fault,
     duration: Duration,
 ) -> Result<(), Problem> {
@@ -87,10 +87,10 @@ pub(super) async fn inject(
         }
         Fault::CutPeers => holdfast_cluster::link::cut_off(duration),
         Fault::SlowStore { by_ms } => {
-            store::trouble(runtime.as_ref(), Trouble::Slow(Duration::from_millis(by_ms)), duration);
+            store::trouble(runtime.as_ref(), StoreFault::Slow(Duration::from_millis(by_ms)), duration);
         }
-        Fault::SilentStore => store::trouble(runtime.as_ref(), Trouble::Silent, duration),
-        Fault::FullStore => store::trouble(runtime.as_ref(), Trouble::Full, duration),
+        Fault::SilentStore => store::trouble(runtime.as_ref(), StoreFault::Silent, duration),
+        Fault::FullStore => store::trouble(runtime.as_ref(), StoreFault::Full, duration),
         Fault::Drain => drain_temporarily(ops, inside, duration).await?,
         Fault::Kill => signal_after_response(ops, Signal::SIGKILL),
         Fault::Stop => signal_after_response(ops, Signal::SIGTERM),
@@ -113,7 +113,7 @@ fn unix_seconds(ops: &Ops, from_now: Duration) -> i64 {
 }
 
 /// Drains this node and schedules the undrain, so that it recovers even if the drill has gone.
-async fn drain_temporarily(ops: &Ops, inside: &Inside, duration: Duration) -> Result<(), Problem> {
+async fn drain_temporarily(ops: &Ops, inside: &AdminBackend, duration: Duration) -> Result<(), Problem> {
     let Some(admin) = inside.cluster.clone() else {
         return Err(conflict("no_cluster", "no other node could take over its shards".to_owned()));
     };
@@ -124,7 +124,7 @@ async fn drain_temporarily(ops: &Ops, inside: &Inside, duration: Duration) -> Re
         runtime.sleep(duration).await;
         for _ in 0..DRILL_UNDRAIN_TRIES {
             match admin.act(Act::Undrain, &node).await {
-                Ok(_) | Err(Unable::NoSuchNode) => return,
+                Ok(_) | Err(OperationError::NoSuchNode) => return,
                 Err(_) => runtime.sleep(Duration::from_millis(DRILL_SOON_MS)).await,
             }
         }

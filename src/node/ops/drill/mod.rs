@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
-use super::trail::{self, Trail};
+use super::trail::{self, AuditTrail};
 use super::{Ops, Person, Problem};
 pub use halt::hold;
 
@@ -115,7 +115,7 @@ fn supervisor() -> Option<&'static str> {
 
 async fn inject_fault(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
     body: String,
 ) -> Result<StatusCode, Problem> {
@@ -158,7 +158,7 @@ fn rejection(ops: &Ops, drills: bool, request: &Asked, person: &Person) -> Optio
 /// Clears the active faults, and releases the lock.
 async fn clear_faults(
     State(ops): State<Ops>,
-    trail: Trail,
+    trail: AuditTrail,
     headers: HeaderMap,
 ) -> Result<StatusCode, Problem> {
     let (_, person) = admin(&ops, &headers, WHAT)?;

@@ -16,7 +16,7 @@ use parking_lot::Mutex;
 
 /// A simulated fault of the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum StoreFault {
     /// Every request is delayed by this duration.
     Slow(Duration),
     /// Requests time out without reaching the store.
@@ -26,7 +26,7 @@ pub enum Trouble {
 }
 
 /// The latest fault. It is global, because a process has only one store.
-static FAULT: Mutex<Trouble> = Mutex::new(Trouble::Silent);
+static FAULT: Mutex<StoreFault> = Mutex::new(StoreFault::Silent);
 /// When `FAULT` expires, in monotonic nanoseconds.
 static FAULT_EXPIRES: AtomicU64 = AtomicU64::new(0);
 
@@ -34,7 +34,7 @@ static FAULT_EXPIRES: AtomicU64 = AtomicU64::new(0);
 const SILENT: &str = "timeout: a drill is blocking the store";
 
 /// Activates a fault for the duration `within`.
-pub fn trouble(runtime: &dyn Runtime, trouble: Trouble, within: Duration) {
+pub fn trouble(runtime: &dyn Runtime, trouble: StoreFault, within: Duration) {
     *FAULT.lock() = trouble;
     let within = u64::try_from(within.as_nanos()).unwrap_or(u64::MAX);
     FAULT_EXPIRES.store(runtime.monotonic().saturating_add(within), Ordering::Release);
@@ -58,7 +58,7 @@ impl FaultyStore {
         if drills { Arc::new(Self { rows, runtime }) } else { rows }
     }
 
-    fn active_fault(&self) -> Option<Trouble> {
+    fn active_fault(&self) -> Option<StoreFault> {
         let is_over = self.runtime.monotonic() >= FAULT_EXPIRES.load(Ordering::Acquire);
         if is_over { None } else { Some(*FAULT.lock()) }
     }
@@ -68,8 +68,8 @@ impl FaultyStore {
         request: impl FnOnce(&dyn Rows) -> BoxFuture<Result<T, E>> + Send + 'static,
     ) -> BoxFuture<Result<T, E>> {
         match self.active_fault() {
-            None | Some(Trouble::Full) => request(self.rows.as_ref()),
-            Some(Trouble::Slow(by)) => {
+            None | Some(StoreFault::Full) => request(self.rows.as_ref()),
+            Some(StoreFault::Slow(by)) => {
                 let rows = self.rows.clone();
                 let delay = self.runtime.sleep(by);
                 Box::pin(async move {
@@ -77,7 +77,7 @@ impl FaultyStore {
                     request(rows.as_ref()).await
                 })
             }
-            Some(Trouble::Silent) => {
+            Some(StoreFault::Silent) => {
                 let silence = self.runtime.sleep(Duration::from_millis(DRILL_SILENCE_MS));
                 Box::pin(async move {
                     silence.await;
@@ -110,7 +110,7 @@ impl Rows for FaultyStore {
 
     fn admits(&self) -> Option<WriteRejection> {
         match self.active_fault() {
-            Some(Trouble::Full) => Some(WriteRejection::Full),
+            Some(StoreFault::Full) => Some(WriteRejection::Full),
             _ => self.rows.admits(),
         }
     }

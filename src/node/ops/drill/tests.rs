@@ -3,7 +3,7 @@
 use holdfast_store::runtime::{SystemRuntime, system_clock};
 use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows, WriteError, WriteRejection};
 
-use super::store::{FaultyStore, Trouble, end, trouble};
+use super::store::{FaultyStore, StoreFault, end, trouble};
 use super::*;
 
 fn holder(drill: &str, until: u64) -> Holder {
@@ -43,16 +43,16 @@ async fn a_store_fault_applies_until_it_is_cleared() {
     let minute = Duration::from_secs(60);
     assert_eq!(rows.write(batch()).await, Ok(()));
 
-    trouble(runtime.as_ref(), Trouble::Full, minute);
+    trouble(runtime.as_ref(), StoreFault::Full, minute);
     assert_eq!(rows.admits(), Some(WriteRejection::Full));
     assert_eq!(rows.write(batch()).await, Ok(()));
 
-    trouble(runtime.as_ref(), Trouble::Slow(Duration::from_millis(30)), minute);
+    trouble(runtime.as_ref(), StoreFault::Slow(Duration::from_millis(30)), minute);
     let began = runtime.monotonic();
     assert_eq!(rows.check_fence(of).await, Ok(FenceState::Clean));
     assert!(runtime.monotonic() - began >= 30_000_000);
 
-    trouble(runtime.as_ref(), Trouble::Silent, minute);
+    trouble(runtime.as_ref(), StoreFault::Silent, minute);
     assert!(matches!(rows.write(batch()).await, Err(WriteError::Unknown(_))));
 
     end();

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::super::scenario::{Scenario, Whom};
+use super::super::scenario::{Scenario, TargetNodes};
 use super::status::{DrillStatus, Node, Status};
 
 /// The reasons why a scenario must not start. The list is empty if the scenario is safe.
@@ -61,15 +61,15 @@ pub fn victims(scenario: Scenario, status: &Status) -> Vec<String> {
     let leader = status.raft.leader.as_deref();
     let mut nodes: Vec<&Node> = status.members().collect();
     let all = |nodes: &[&Node]| nodes.iter().map(|node| node.name.clone()).collect::<Vec<_>>();
-    if matches!(scenario.whom(), Whom::All | Whom::Each) {
+    if matches!(scenario.target_nodes(), TargetNodes::All | TargetNodes::Each) {
         return all(&nodes);
     }
     nodes.sort_by_key(|node| (leader == Some(&node.name), Reverse(node.shards), node.name.clone()));
-    match scenario.whom() {
-        Whom::Owner => all(&nodes[..nodes.len().min(1)]),
-        Whom::TwoOwners => all(&nodes[..nodes.len().min(2)]),
-        Whom::Leader => leader.map(ToOwned::to_owned).into_iter().collect(),
-        Whom::Nobody | Whom::All | Whom::Each => Vec::new(),
+    match scenario.target_nodes() {
+        TargetNodes::Owner => all(&nodes[..nodes.len().min(1)]),
+        TargetNodes::TwoOwners => all(&nodes[..nodes.len().min(2)]),
+        TargetNodes::Leader => leader.map(ToOwned::to_owned).into_iter().collect(),
+        TargetNodes::Nobody | TargetNodes::All | TargetNodes::Each => Vec::new(),
     }
 }
 

@@ -21,7 +21,7 @@ use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{self, Rows, WriteRejection};
 
 use super::figures;
-use crate::node::ops::cluster::{Act, ClusterAdmin, Health, Report, Store, Unable};
+use crate::node::ops::cluster::{Act, ClusterAdmin, Health, OperationError, Report, Store};
 
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
 /// The longest wait for the test read.
@@ -87,7 +87,7 @@ impl ClusterAdmin for RaftAdmin {
         })
     }
 
-    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, Unable>> {
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>> {
         let admin = self.clone();
         let node = NodeName::from(node);
         Box::pin(async move {
@@ -111,18 +111,18 @@ impl RaftAdmin {
         Store { keyspace: self.keyspace.clone(), replication: None, error }
     }
 
-    async fn promote(&self, node: &NodeName) -> Result<bool, Unable> {
+    async fn promote(&self, node: &NodeName) -> Result<bool, OperationError> {
         let status = self.cluster.status();
         if status.voters.contains(node) {
             return Ok(false);
         }
         if !status.learners.contains(node) {
-            return Err(Unable::NoSuchNode);
+            return Err(OperationError::NoSuchNode);
         }
         membership_result(self.cluster.promote(node, TIMEOUT).await)
     }
 
-    async fn remove(&self, node: &NodeName) -> Result<bool, Unable> {
+    async fn remove(&self, node: &NodeName) -> Result<bool, OperationError> {
         let map = self.cluster.map().map.clone();
         let status = self.cluster.status();
         let is_member = status.voters.contains(node) || status.learners.contains(node);
@@ -141,23 +141,23 @@ impl RaftAdmin {
 
     /// Fences an incarnation, so that it can be removed from the ownership map. A takeover normally
     /// stores the fence, but evicting an incarnation without shards causes no takeover.
-    async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
+    async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), OperationError> {
         let key = rows::FenceKey { generation, number: incarnation.0 };
         let stored = self.rows.fence(key).await;
         stored.map_err(|error| {
-            Unable::Unknown(format!("the outcome of its fence write is unknown: {error}"))
+            OperationError::Unknown(format!("the outcome of its fence write is unknown: {error}"))
         })?;
         self.propose(Command::Fenced { incarnation }).await.map(drop)
     }
 
-    async fn propose_if_needed(&self, command: Option<Command>) -> Result<bool, Unable> {
+    async fn propose_if_needed(&self, command: Option<Command>) -> Result<bool, OperationError> {
         match command {
             Some(command) => self.propose(command).await,
             None => Ok(false),
         }
     }
 
-    async fn propose(&self, command: Command) -> Result<bool, Unable> {
+    async fn propose(&self, command: Command) -> Result<bool, OperationError> {
         match self.cluster.propose(command, TIMEOUT).await {
             Ok(answer) => Ok(answer != Answer::Unchanged),
             // The map has changed since the plan was made.
@@ -166,18 +166,18 @@ impl RaftAdmin {
             }
             Err(ProposeError::Rejected(rejection)) => Err(not_now(&rejection.to_string())),
             Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
-            Err(error @ ProposeError::Unknown) => Err(Unable::Unknown(error.to_string())),
+            Err(error @ ProposeError::Unknown) => Err(OperationError::Unknown(error.to_string())),
         }
     }
 }
 
-fn not_now(reason: &str) -> Unable {
-    Unable::NotNow(reason.to_owned())
+fn not_now(reason: &str) -> OperationError {
+    OperationError::NotNow(reason.to_owned())
 }
 
-fn membership_result(result: Result<(), MemberError>) -> Result<bool, Unable> {
+fn membership_result(result: Result<(), MemberError>) -> Result<bool, OperationError> {
     result.map(|()| true).map_err(|error| match error {
         MemberError::Impossible(_) | MemberError::NoLeader => not_now(&error.to_string()),
-        MemberError::Unknown => Unable::Unknown(error.to_string()),
+        MemberError::Unknown => OperationError::Unknown(error.to_string()),
     })
 }

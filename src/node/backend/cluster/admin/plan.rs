@@ -4,10 +4,10 @@
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
 
 use super::not_now;
-use crate::node::ops::cluster::Unable;
+use crate::node::ops::cluster::OperationError;
 
 /// The command that drains a node; `None` if it is already draining.
-pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unable> {
+pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, OperationError> {
     let (incarnation, state) = latest_incarnation(map, node)?;
     match state {
         State::Draining => Ok(None),
@@ -21,7 +21,7 @@ pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unabl
 
 /// The command that undoes a drain; `None` if the node is not draining. A draining incarnation cannot return
 /// to `Up`, so it is evicted, and the running node immediately rejoins as a new one.
-pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unable> {
+pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, OperationError> {
     let (incarnation, state) = latest_incarnation(map, node)?;
     match state {
         State::Up => Ok(None),
@@ -47,10 +47,10 @@ pub(super) fn remove(
     map: &Map,
     (me, node): (&NodeName, &NodeName),
     is_member: bool,
-) -> Result<Removal, Unable> {
+) -> Result<Removal, OperationError> {
     let known = latest_incarnation(map, node).ok();
     if !is_member && known.is_none() {
-        return Err(Unable::NoSuchNode);
+        return Err(OperationError::NoSuchNode);
     }
     if node == me || known.is_some_and(|(_, state)| state.owns()) {
         return Err(not_now("the node is up; stop it first so that it hands over its shards"));
@@ -59,7 +59,7 @@ pub(super) fn remove(
     Ok(Removal { fence, forget: known.is_some() })
 }
 
-fn latest_incarnation(map: &Map, node: &NodeName) -> Result<(Incarnation, State), Unable> {
-    let incarnation = map.nodes().get(node).ok_or(Unable::NoSuchNode)?.incarnation;
+fn latest_incarnation(map: &Map, node: &NodeName) -> Result<(Incarnation, State), OperationError> {
+    let incarnation = map.nodes().get(node).ok_or(OperationError::NoSuchNode)?.incarnation;
     Ok((incarnation, map.state(incarnation).unwrap_or(State::Gone)))
 }

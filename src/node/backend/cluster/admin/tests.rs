@@ -9,7 +9,7 @@ use holdfast_cluster::ownership::{
 };
 
 use super::{plan, report};
-use crate::node::ops::cluster::Unable;
+use crate::node::ops::cluster::OperationError;
 
 /// A map that `a`, `b` and `c` joined in that order, and the index of its last log entry.
 struct Fixture(Map, u64);
@@ -50,8 +50,8 @@ impl Fixture {
     }
 }
 
-fn is_rejected<T: std::fmt::Debug>(plan: Result<T, Unable>) -> bool {
-    matches!(plan, Err(Unable::NotNow(_)))
+fn is_rejected<T: std::fmt::Debug>(plan: Result<T, OperationError>) -> bool {
+    matches!(plan, Err(OperationError::NotNow(_)))
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn a_node_is_drained_once_and_only_while_another_is_up() {
     fixture.evict("c");
     assert!(is_rejected(plan::drain(&fixture.0, &"a".into())), "no node could take its shards");
     assert!(is_rejected(plan::drain(&fixture.0, &"c".into())), "an evicted node cannot be drained");
-    assert_eq!(plan::drain(&fixture.0, &"d".into()), Err(Unable::NoSuchNode));
+    assert_eq!(plan::drain(&fixture.0, &"d".into()), Err(OperationError::NoSuchNode));
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn only_a_stopped_node_can_be_removed() {
     let removal = plan::remove(&fixture.0, (&a, &c), false).expect("the plan should be accepted");
     assert_eq!((removal.fence, removal.forget), (None, true));
     assert!(is_rejected(plan::remove(&fixture.0, (&a, &a), true)), "a node cannot remove itself");
-    assert_eq!(plan::remove(&fixture.0, (&a, &"d".into()), false), Err(Unable::NoSuchNode));
+    assert_eq!(plan::remove(&fixture.0, (&a, &"d".into()), false), Err(OperationError::NoSuchNode));
     let removal = plan::remove(&fixture.0, (&a, &"d".into()), true)
         .expect("a Raft member that is not in the map should be removable");
     assert_eq!((removal.fence, removal.forget), (None, false));

@@ -17,7 +17,7 @@ use secrecy::ExposeSecret as _;
 use self::cluster::Cluster;
 use self::files::{Files, PRIVATE};
 use super::secrets;
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::config::{DEFAULT_FILE, Flags, Sources, load};
 use crate::node::exit::Exit;
 
@@ -80,7 +80,10 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     if let Some(path) =
         names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
     {
-        bail!(Wrong(format!("{} already exists; choose a new directory: holdfast init DIR", path.display())));
+        bail!(UsageError(format!(
+            "{} already exists; choose a new directory: holdfast init DIR",
+            path.display()
+        )));
     }
     let admin = admin_name(options)?;
     let (key, key_hash) = secrets::new_key()?;
@@ -128,7 +131,7 @@ fn write_single(
     }
     let sources = Sources::of_process(Some(directory.join(DEFAULT_FILE)), Flags::new());
     let settings =
-        load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?;
+        load(&sources).map_err(|findings| UsageError(format!("the settings are invalid\n{findings}")))?;
     files.keep();
     println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
     if directory != Path::new(".") {
@@ -224,11 +227,11 @@ fn password(options: &Init) -> anyhow::Result<String> {
     let Some(file) = &options.password_file else {
         let password = secrets::read_password("Password: ")?;
         if std::io::stdin().is_terminal() && secrets::read_password("Repeat the password: ")? != password {
-            bail!(Wrong("the two passwords differ".to_owned()));
+            bail!(UsageError("the two passwords differ".to_owned()));
         }
         return Ok(password);
     };
-    let wrong = |why: String| Wrong(format!("--password-file {}: {why}", file.display()));
+    let wrong = |why: String| UsageError(format!("--password-file {}: {why}", file.display()));
     let bytes = std::fs::read(file).map_err(|error| wrong(error.to_string()))?;
     let text = encoding::text(&bytes).map_err(|_| wrong("must be text; save it as UTF-8".to_owned()))?;
     let mut lines = text.lines().filter(|line| !line.trim().is_empty());
@@ -289,10 +292,10 @@ team_reading = true
     )
 }
 
-fn check(text: &str) -> Result<(), Wrong> {
+fn check(text: &str) -> Result<(), UsageError> {
     center::parse(&[Source { name: CENTER_FILE, text }]).map(drop).map_err(|problems| {
         let first = problems.first().map(|problem| problem.message.as_str()).unwrap_or_default();
-        Wrong(format!("the admin's name is invalid: {first}"))
+        UsageError(format!("the admin's name is invalid: {first}"))
     })
 }
 

@@ -13,7 +13,7 @@ use holdfast_records::ucs::{self, ConvertError, Settings, Summary, TranscriptErr
 use holdfast_spreadsheet::Encoding;
 
 use super::terminal::Terminal;
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::cli::process::print_schema;
 use crate::node::cli::routing::progress;
 use crate::node::exit::Exit;
@@ -121,7 +121,7 @@ pub(super) fn run(command: &Convert) -> anyhow::Result<Exit> {
 fn fatal(error: ConvertError) -> anyhow::Error {
     match error {
         ConvertError::Archive(error @ ArchiveError::Io { .. }) => error.into(),
-        error => Wrong(error.to_string()).into(),
+        error => UsageError(error.to_string()).into(),
     }
 }
 

@@ -18,7 +18,7 @@ use holdfast_records::client::{self, Purpose};
 use self::node::Run;
 use self::terminal::Terminal;
 use crate::node::cli::remote::block_on;
-use crate::node::cli::{Remote, Wrong};
+use crate::node::cli::{Remote, UsageError};
 use crate::node::exit::Exit;
 
 const EXPORT_HELP: &str = "\
@@ -128,15 +128,16 @@ fn render(event: &Event) -> serde_json::Result<String> {
 }
 
 impl Export {
-    fn filter(&self) -> Result<Filter, Wrong> {
+    fn filter(&self) -> Result<Filter, UsageError> {
         let parse = |name: &str, text: &Option<String>, parse: fn(&str) -> Option<Time>| {
-            let invalid = || Wrong(format!("--{name} must be a day such as 2026-03-01, or an RFC 3339 time"));
+            let invalid =
+                || UsageError(format!("--{name} must be a day such as 2026-03-01, or an RFC 3339 time"));
             text.as_deref().map(|text| parse(text).map(|at| at.0).ok_or_else(invalid)).transpose()
         };
         let from = parse("from", &self.from, time::parse)?;
         let to = parse("to", &self.to, time::parse_end)?;
         if from.zip(to).is_some_and(|(from, to)| to <= from) {
-            return Err(Wrong("--to must not be before --from".to_owned()));
+            return Err(UsageError("--to must not be before --from".to_owned()));
         }
         Ok(Filter { from, to, service: self.service.clone() })
     }

@@ -10,7 +10,7 @@ use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Swap;
 
 use super::{Local, with_store};
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::cli::admin::retry::with_retries;
 use crate::node::cli::schema::owner;
 use crate::node::config::{self, Settings, Vault};
@@ -84,7 +84,7 @@ impl NewKey {
         if let Some((key, problem)) = new.problems().first() {
             let flag = key.trim_start_matches("encryption.").replace(['.', '_'], "-");
             let allowed = config::Key::find(key).map_or("", |key| key.allowed);
-            bail!(Wrong(format!("--{flag}: {problem} (allowed: {allowed})")));
+            bail!(UsageError(format!("--{flag}: {problem} (allowed: {allowed})")));
         }
         KeySource::of(&new)?.context("pass --key-file or --vault-key")
     }
@@ -106,7 +106,7 @@ impl Encryption {
 impl Action {
     async fn run(self, settings: &Settings, OpenStore { rows, keys }: OpenStore) -> anyhow::Result<()> {
         let unencrypted = "the store is empty or not encrypted; see docs/runbook/encryption.md";
-        let Keys { data_key, used, mut row, stored } = keys.ok_or_else(|| Wrong(unencrypted.into()))?;
+        let Keys { data_key, used, mut row, stored } = keys.ok_or_else(|| UsageError(unencrypted.into()))?;
         let log = AuditLog::start(rows.clone(), SystemRuntime::start(), &settings.node.name);
         let event =
             |action| Event::new("system", action).detail(format!("with {used} on {}", owner(settings)));
@@ -123,16 +123,16 @@ impl Action {
                 row.copies.retain(|listed| listed.name != name);
                 row.copies.push(copy);
                 let full = format!("a store has at most {COPIES_MAX} keys; remove one first");
-                ensure!(row.copies.len() <= COPIES_MAX, Wrong(full));
+                ensure!(row.copies.len() <= COPIES_MAX, UsageError(full));
                 event("encryption_key_add").object(name)
             }
             Self::Remove { name } => {
                 let in_use =
                     format!("this command opened the store with {name}; switch to another key first");
-                ensure!(name != used, Wrong(in_use));
+                ensure!(name != used, UsageError(in_use));
                 let index = row.copies.iter().position(|copy| copy.name == name);
                 let index =
-                    index.ok_or_else(|| Wrong(format!("no such key; the store has {}", row.names())))?;
+                    index.ok_or_else(|| UsageError(format!("no such key; the store has {}", row.names())))?;
                 row.copies.remove(index);
                 event("encryption_key_remove").object(name)
             }

@@ -20,7 +20,7 @@ use crate::cassandra::{connect, schema};
 use crate::node::backend::cassandra::options;
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::schema::store;
-use crate::node::cli::{Remote, Wrong};
+use crate::node::cli::{Remote, UsageError};
 use crate::node::config::{Settings, Sources, StoreKind, load};
 use crate::node::encryption::{OpenStore, open};
 use crate::node::exit::Exit;
@@ -101,10 +101,10 @@ struct Local {
 }
 
 impl Local {
-    fn settings(&self) -> Result<Settings, Wrong> {
+    fn settings(&self) -> Result<Settings, UsageError> {
         let flags = self.data.clone().map(|data| ("store.directory", data)).into_iter().collect();
         load(&Sources::of_process(self.config.clone(), flags))
-            .map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))
+            .map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))
     }
 }
 
@@ -180,7 +180,7 @@ fn print_status(status: &Value) -> Exit {
 
 fn compact(settings: &Settings) -> anyhow::Result<Exit> {
     if settings.store.kind == StoreKind::Cassandra {
-        return Err(Wrong("store.kind is cassandra; compact it with `nodetool compact`".into()).into());
+        return Err(UsageError("store.kind is cassandra; compact it with `nodetool compact`".into()).into());
     }
     let mut options = Options::new(&settings.store.directory);
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
@@ -191,7 +191,7 @@ fn compact(settings: &Settings) -> anyhow::Result<Exit> {
     });
     bar.finish_and_clear();
     let Compacted { rows, bytes_before, bytes_after } = match result {
-        Err(error @ CompactError::NoStore(_)) => return Err(Wrong(error.to_string()).into()),
+        Err(error @ CompactError::NoStore(_)) => return Err(UsageError(error.to_string()).into()),
         other => other?,
     };
     let before = HumanBytes(bytes_before);

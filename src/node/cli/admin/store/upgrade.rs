@@ -24,7 +24,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use super::{Local, with_store};
 use crate::node::backend::restore::{is_replicated, location};
 use crate::node::backend::{unprepared, upgrade};
-use crate::node::cli::{Wrong, center};
+use crate::node::cli::{UsageError, center};
 use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
@@ -73,7 +73,7 @@ impl UpgradeStore {
             return Err(found.into());
         }
         if !self.center.is_empty() {
-            let (_, text) = center::read(&self.center).map_err(|findings| Wrong(findings.join("\n")))?;
+            let (_, text) = center::read(&self.center).map_err(|findings| UsageError(findings.join("\n")))?;
             let centers = Centers::new(SecretDirectory::new(settings.local().secret_directory, &runtime));
             upgrade.replace_center((&*rows, &*runtime), &centers, &text).await?;
         }

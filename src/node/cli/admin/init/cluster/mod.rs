@@ -9,7 +9,7 @@ use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, 
 
 use super::files::{Files, PRIVATE, PUBLIC};
 use super::{ENCRYPTION_KEY_FILE, SECRET_DIRECTORY, STORE_KEY_FILE, encryption_text, secrets, shell_word};
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 
 /// A node's directory of settings, below a machine's folder.
 const SETTINGS: &str = "etc/holdfast";
@@ -100,7 +100,7 @@ impl Options {
         };
         ensure!(
             !machines.contains(&address),
-            Wrong(format!("--address {address} belongs to a machine; choose a fourth, free address"))
+            UsageError(format!("--address {address} belongs to a machine; choose a fourth, free address"))
         );
         Ok(Some(Cluster { machines, address, interfaces: interfaces.clone() }))
     }

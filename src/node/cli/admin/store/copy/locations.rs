@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::config::{FilesAt, Settings, StoreKind};
 
 /// The absolute path without symbolic links, also if its last parts do not exist.
@@ -13,8 +13,8 @@ fn resolve(path: &Path) -> PathBuf {
 }
 
 /// Returns whether the files of a directory or bucket must be copied.
-pub(super) fn check(from: &Settings, to: &Settings) -> Result<bool, Wrong> {
-    let wrong = |text: &str| Err(Wrong(text.into()));
+pub(super) fn check(from: &Settings, to: &Settings) -> Result<bool, UsageError> {
+    let wrong = |text: &str| Err(UsageError(text.into()));
     let (old, new) = (&from.store, &to.store);
     if new.kind == StoreKind::Embedded && resolve(&new.directory).starts_with(resolve(&old.directory)) {
         return wrong("the target's store.directory must be outside the source's");

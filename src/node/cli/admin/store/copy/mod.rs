@@ -30,7 +30,7 @@ use xxhash_rust::xxh3::{xxh3_128, xxh3_128_with_seed};
 use self::stores::Scanner;
 use super::Local;
 use crate::node::backend::{files, restore, unprepared};
-use crate::node::cli::Wrong;
+use crate::node::cli::UsageError;
 use crate::node::config::{FilesAt, Settings, Sources, StoreKind, load};
 use crate::node::encryption::{self, Keys, OpenStore, UNFINISHED_COPY};
 use crate::node::exit::Exit;
@@ -79,7 +79,7 @@ struct Side<'a> {
 impl CopyStore {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
         let from = load(&Sources { file: Some(self.from), ..Sources::default() })
-            .map_err(|findings| Wrong(format!("invalid configuration of the source\n{findings}")))?;
+            .map_err(|findings| UsageError(format!("invalid configuration of the source\n{findings}")))?;
         let to = self.local.settings()?;
         let has_files = locations::check(&from, &to)?;
         let (scanner, rows) = Scanner::open(&from).await.context("cannot open the source")?;
