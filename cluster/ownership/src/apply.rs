@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use super::command::{Answer, Command, Join, Reason, Rejection};
-use super::map::{Holding, IncarnationInfo, Map, Node, State};
+use super::map::{IncarnationInfo, Map, Node, ShardOwnership, State};
 use super::spread::{least_loaded, loads};
 use super::words::{Epoch, Incarnation, NodeName, Shard};
 use crate::limits;
@@ -25,7 +25,7 @@ pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Rej
         Command::Join(what) => join(map, what, Incarnation(index)),
         Command::Depose { incarnation, reason } => depose(map, *incarnation, *reason),
         Command::Release { shard, epoch, by, to } => {
-            Ok(release(map, *shard, Holding { owner: Some(*by), epoch: *epoch }, *to))
+            Ok(release(map, *shard, ShardOwnership { owner: Some(*by), epoch: *epoch }, *to))
         }
         Command::Fenced { incarnation } => fenced(map, *incarnation),
         Command::Drain { incarnation } => drain(map, *incarnation),
@@ -46,7 +46,7 @@ fn bootstrap(map: &mut Map, generation: u32, shards: u16) -> Result<Answer, Reje
         return Err(Rejection::Malformed);
     }
     map.generation = generation;
-    map.shards = vec![Holding { owner: None, epoch: Epoch::new(generation, 0) }; usize::from(shards)];
+    map.shards = vec![ShardOwnership { owner: None, epoch: Epoch::new(generation, 0) }; usize::from(shards)];
     Ok(Answer::Done)
 }
 
@@ -134,12 +134,12 @@ fn spread(map: &mut Map, shards: &[Shard]) {
 fn grant(map: &mut Map, shard: Shard, to: Option<Incarnation>) {
     let Some(holding) = map.shards.get_mut(usize::from(shard.0)) else { return };
     *holding = match holding.epoch.next() {
-        Some(epoch) => Holding { owner: to, epoch },
-        None => Holding { owner: None, epoch: holding.epoch },
+        Some(epoch) => ShardOwnership { owner: to, epoch },
+        None => ShardOwnership { owner: None, epoch: holding.epoch },
     };
 }
 
-fn release(map: &mut Map, shard: Shard, sender: Holding, to: Option<Incarnation>) -> Answer {
+fn release(map: &mut Map, shard: Shard, sender: ShardOwnership, to: Option<Incarnation>) -> Answer {
     if sender.owner.is_none() || map.holding(shard) != Some(sender) {
         return Answer::Unchanged;
     }

@@ -23,6 +23,6 @@ mod tests;
 
 pub use apply::apply;
 pub use command::{Answer, Command, Join, Reason, Rejection};
-pub use map::{Holding, IncarnationInfo, Map, Node, State, View};
+pub use map::{IncarnationInfo, Map, Node, ShardOwnership, State, View};
 pub use spread::surplus;
 pub use words::{Addresses, Epoch, Incarnation, NodeName, Nonce, Shard};

@@ -15,7 +15,7 @@ pub struct Map {
     pub(super) level: u32,
     pub(super) nodes: BTreeMap<NodeName, Node>,
     pub(super) incarnations: BTreeMap<Incarnation, IncarnationInfo>,
-    pub(super) shards: Vec<Holding>,
+    pub(super) shards: Vec<ShardOwnership>,
     pub(super) newest: Incarnation,
 }
 
@@ -65,7 +65,7 @@ pub enum State {
 
 /// A shard's owner and epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Holding {
+pub struct ShardOwnership {
     /// `None` while no node is up, or after the shard's epochs are exhausted.
     pub owner: Option<Incarnation>,
     /// Raised by every change of owner (rule 1).
@@ -110,19 +110,19 @@ impl Map {
     }
 
     /// All shards with their owners.
-    pub fn shards(&self) -> impl Iterator<Item = (Shard, Holding)> + '_ {
+    pub fn shards(&self) -> impl Iterator<Item = (Shard, ShardOwnership)> + '_ {
         (0..).map(Shard).zip(self.shards.iter().copied())
     }
 
     /// A shard's owner and epoch, or `None` if the shard does not exist.
     #[must_use]
-    pub fn holding(&self, shard: Shard) -> Option<Holding> {
+    pub fn holding(&self, shard: Shard) -> Option<ShardOwnership> {
         self.shards.get(usize::from(shard.0)).copied()
     }
 
     /// An incarnation's shards, in ascending order.
     pub fn owned_by(&self, incarnation: Incarnation) -> impl Iterator<Item = (Shard, Epoch)> + '_ {
-        let mine = move |(_, holding): &(Shard, Holding)| holding.owner == Some(incarnation);
+        let mine = move |(_, holding): &(Shard, ShardOwnership)| holding.owner == Some(incarnation);
         self.shards().filter(mine).map(|(shard, holding)| (shard, holding.epoch))
     }
 

@@ -16,7 +16,7 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use crate::document::{Key, Kind, state_filter};
-use crate::peers::{Alone, CopyRequest, IndexPeers};
+use crate::peers::{CopyRequest, IndexPeers, NoPeers};
 use crate::task;
 
 /// The longest wait for a commit or other disk work when stopping. Abandoning it does not damage the index.
@@ -104,7 +104,7 @@ impl Indexer {
     /// Starts the task, which waits for a configuration. If the directory is unusable, it logs the error and retries.
     #[must_use]
     pub fn start(options: Options, source: Arc<dyn JournalSource>) -> Self {
-        Self::start_with_peers(options, source, Arc::new(Alone))
+        Self::start_with_peers(options, source, Arc::new(NoPeers))
     }
 
     /// Like [`Self::start`], for a node of a cluster.

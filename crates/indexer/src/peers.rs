@@ -38,9 +38,9 @@ pub trait IndexPeers: Send + Sync + 'static {
 }
 
 /// A node without a cluster.
-pub(crate) struct Alone;
+pub(crate) struct NoPeers;
 
-impl IndexPeers for Alone {
+impl IndexPeers for NoPeers {
     fn should_index(&self) -> bool {
         true
     }

@@ -14,7 +14,7 @@ use holdfast::edge::http::address::Proxies;
 use holdfast::edge::{self, ApiState};
 use holdfast::runtime::paused::Clock;
 use holdfast::runtime::{Runtime as _, mpsc, watch};
-use holdfast::shard::api::nodes::{Lost, Method, Peers};
+use holdfast::shard::api::nodes::{Method, NoResponse, Peers};
 use holdfast::shard::api::outbound::NoOutbound;
 use holdfast::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast::shard::api::{BoxFuture, StaffRouter};
@@ -22,7 +22,7 @@ use holdfast::shard::fence::CheckPace;
 use holdfast::shard::router::PeerServer;
 use holdfast::shard::takeovers::TakeoverLog;
 use holdfast::shard::{ClusterNode, LocalSettings, NodeIdentity, Ports, generation, start_cluster_node};
-use holdfast::store::rows::doubles::{Faulty, Memory};
+use holdfast::store::rows::doubles::{FaultyRows, Memory};
 use holdfast::types::{JournalId, Time};
 use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
 use holdfast_indexer::{IndexPeers, Indexer, Options};
@@ -43,7 +43,7 @@ const SECRET: [u8; 32] = [7; 32];
 pub struct Cluster {
     pub clock: Arc<Clock>,
     /// Counts the calls of all nodes.
-    pub store: Arc<Faulty<Memory>>,
+    pub store: Arc<FaultyRows<Memory>>,
     pub nodes: Vec<Member>,
     indexers: Arc<Indexers>,
     log: Arc<SharedLog>,
@@ -63,7 +63,7 @@ impl Cluster {
     /// Starts nodes that support these storage levels, and lets the work that follows a first start finish.
     pub async fn start(levels: [u32; 3]) -> Self {
         let clock = Clock::starting(START);
-        let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
+        let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
         let generation =
             generation::generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
         let view = Mutex::new(Arc::new(View { map: Arc::default(), applied: 0 }));
@@ -208,13 +208,19 @@ struct Links {
 }
 
 impl Peers for Links {
-    fn call(&self, node: &str, method: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
+    fn call(
+        &self,
+        node: &str,
+        method: Method,
+        body: Bytes,
+        _: Duration,
+    ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let call = self.servers.lock().get(node).map(|server| server.call(&self.from, method, body));
-        Box::pin(async move { call.ok_or(Lost)?.await })
+        Box::pin(async move { call.ok_or(NoResponse)?.await })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-        let (server, from) = (self.servers.lock().get(node).cloned().ok_or(Lost)?, self.from.clone());
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        let (server, from) = (self.servers.lock().get(node).cloned().ok_or(NoResponse)?, self.from.clone());
         let (sender, mut receiver) = mpsc::channel::<Bytes>(64);
         self.clock.spawn(Box::pin(async move { server.stream(&from, open, sender).await }));
         Ok(stream::poll_fn(move |context| receiver.poll_recv(context)).boxed())

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast::store::contract::{self as journal_contract, sizes, takeovers};
 use holdfast::store::rows::contract::{self, Fixture, put, put_at, row, whole};
-use holdfast::store::rows::doubles::{Faulty, Memory};
+use holdfast::store::rows::doubles::{FaultyRows, Memory};
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows, Table};
 use holdfast::types::SessionId;
@@ -37,7 +37,7 @@ async fn takeovers_make_the_same_calls_with_encryption() {
     for cipher in [None, Some(RowCipher::new(&key(1)))] {
         let directory = tempfile::tempdir().unwrap();
         let options = Options { reserve_bytes: 0, ..Options::new(directory.path()) };
-        let store = Arc::new(Faulty::new(embedded::open(options).unwrap()));
+        let store = Arc::new(FaultyRows::new(embedded::open(options).unwrap()));
         let rows = Encrypted::around(store.clone(), cipher);
         let fixture = journal_contract::Fixture::on(rows, false).await;
         takeovers::adopts(&fixture.case(1)).await;

@@ -5,7 +5,7 @@ use std::future::ready;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use holdfast::store::rows::embedded::{self, Options, Untouched};
+use holdfast::store::rows::embedded::{self, Options, ReadOnlyStore};
 use holdfast::store::rows::{Batch, Mutation, Rows as _, Table};
 use serde_json::json;
 
@@ -79,7 +79,7 @@ async fn is_complete(node: &Node, request: &str) -> Option<()> {
 
 /// The end of the longest row of the records, which in an encrypted store is the ciphertext of the events.
 fn stored_record(node: &Node) -> Vec<u8> {
-    let store = Untouched::open(&node.data()).expect("a stopped store");
+    let store = ReadOnlyStore::open(&node.data()).expect("a stopped store");
     let rows =
         [Table::Records, Table::Journal].map(|table| store.scan(table, None).expect("readable")).concat();
     let longest = rows.into_iter().map(|row| row.value).max_by_key(|value| value.len()).expect("a row");

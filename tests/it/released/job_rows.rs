@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast::center::sign_in::Binding;
 use holdfast::files::FileCopy;
-use holdfast::files::ledger::{CleanupReason, Ledger, Noted};
+use holdfast::files::ledger::{CleanupReason, Ledger, LedgerEntry};
 use holdfast::files::retrying_store::RetryingStore;
 use holdfast::runtime::SystemRuntime;
 use holdfast::store::codec::access::encode_binding;
@@ -76,7 +76,7 @@ async fn file_cleanup_rows_keep_their_keys() {
     for (name, why) in [("file-begun", CleanupReason::Begun), ("file-until", CleanupReason::Until)] {
         let (_directory, rows) = store_with(Table::RecordIndex, name).await;
         let ledger = Ledger::new(RetryingStore::new(rows.clone(), SystemRuntime::start()));
-        ledger.forget(&Noted { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();
+        ledger.forget(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();
         let left = reading::partition(&*rows, Table::RecordIndex, golden(name, "partition"), Bytes::new());
         assert!(left.await.unwrap().is_empty(), "{name}");
     }

@@ -50,9 +50,9 @@ async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
     fs::remove_dir_all(&log).expect("removed");
     fs::rename(&aside, &log).expect("moved");
 
-    let audit = embedded::Untouched::open(&node.data()).expect("the store").scan(Table::Audit, None);
+    let audit = embedded::ReadOnlyStore::open(&node.data()).expect("the store").scan(Table::Audit, None);
     let receipts = audit.expect("rows").into_iter().filter(|row| is_log_row(Table::Audit, &row.partition));
-    let backup = embedded::Untouched::open(&node.scratch().join("backup")).expect("the backup");
+    let backup = embedded::ReadOnlyStore::open(&node.scratch().join("backup")).expect("the backup");
     let kept = backup.scan(Table::Audit, None).expect("rows");
     let mutations = receipts
         .filter(|row| kept.iter().all(|old| old.clustering != row.clustering))

@@ -80,7 +80,7 @@ async fn a_changed_center_file_is_logged() {
     all_logged(&node).await;
     put_back(&mut node, "backup");
     command(&node, "store restore", 0, "signed out").await;
-    let rows = embedded::Untouched::open(&node.data()).unwrap().scan(Table::Config, None).unwrap();
+    let rows = embedded::ReadOnlyStore::open(&node.data()).unwrap().scan(Table::Config, None).unwrap();
     assert!(rows.iter().any(|row| String::from_utf8_lossy(&row.value).contains("[service.later]")));
 }
 

@@ -9,7 +9,7 @@ use holdfast::edge;
 use holdfast::runtime::Runtime as _;
 use holdfast::runtime::paused::Clock;
 use holdfast::shard::restore::{Reconciler, journal_of};
-use holdfast::store::rows::doubles::{Faulty, Memory};
+use holdfast::store::rows::doubles::{FaultyRows, Memory};
 use holdfast::store::rows::{Mutation, Rows, Table};
 use holdfast::store::status::{StatusCell, StoreStatus};
 use holdfast::types::{JournalId, Time};
@@ -171,7 +171,7 @@ fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
 #[tokio::test(start_paused = true)]
 async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
     let clock = Clock::starting(START);
-    let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
+    let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
     let site = Site::start(&clock, store.clone()).await;
     let chats = [site.open().await, site.open().await, site.open().await];
     let [archived, parked, moved] = &chats;

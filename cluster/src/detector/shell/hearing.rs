@@ -6,20 +6,20 @@ use std::sync::Arc;
 use tokio::task::{AbortHandle, JoinSet};
 
 use super::beat::Heartbeat;
-use super::judge::DetectorTask;
+use super::verdicts::DetectorTask;
 use crate::detector::limits;
 use crate::link::{Connection, PeerId, Pipe};
 
 /// The readers, one for each peer.
 pub(super) struct Receivers {
-    judge: Arc<DetectorTask>,
+    detector: Arc<DetectorTask>,
     readers: JoinSet<()>,
     by_name: BTreeMap<Arc<str>, AbortHandle>,
 }
 
 impl Receivers {
-    pub(super) fn new(judge: Arc<DetectorTask>) -> Self {
-        Self { judge, readers: JoinSet::new(), by_name: BTreeMap::new() }
+    pub(super) fn new(detector: Arc<DetectorTask>) -> Self {
+        Self { detector, readers: JoinSet::new(), by_name: BTreeMap::new() }
     }
 
     /// Starts reading a connection, and closes the same peer's previous one.
@@ -31,18 +31,18 @@ impl Receivers {
         if !has_room || connection.rehome().is_err() {
             return;
         }
-        let reader = self.readers.spawn(read(connection, Arc::clone(&self.judge)));
+        let reader = self.readers.spawn(read(connection, Arc::clone(&self.detector)));
         if let Some(older) = self.by_name.insert(name, reader) {
             older.abort();
         }
     }
 }
 
-async fn read(connection: Connection, judge: Arc<DetectorTask>) {
+async fn read(connection: Connection, detector: Arc<DetectorTask>) {
     let name = Arc::clone(&connection.peer().name);
     let mut pipe = Pipe::new(connection);
     while let Ok(frame) = pipe.recv().await {
         let Some(beat) = Heartbeat::read(&frame) else { return };
-        judge.beat(&PeerId { name: Arc::clone(&name), incarnation: beat.incarnation });
+        detector.beat(&PeerId { name: Arc::clone(&name), incarnation: beat.incarnation });
     }
 }

@@ -3,8 +3,8 @@
 
 mod beat;
 mod hearing;
-mod judge;
 mod sending;
+mod verdicts;
 
 use std::collections::BTreeMap;
 use std::io;
@@ -21,14 +21,14 @@ use super::limits;
 use crate::link::{Connection, Dialer, LinkState, Peer, PeerId};
 
 use hearing::Receivers;
-use judge::DetectorTask;
-pub use judge::{DetectorFigures, Verdicts};
 use sending::Senders;
+use verdicts::DetectorTask;
+pub use verdicts::{DetectorFigures, Verdicts};
 
 /// The failure detector of this node. Runs until it is stopped or dropped.
 pub struct Detector {
     own: Arc<str>,
-    judge: Arc<DetectorTask>,
+    detector: Arc<DetectorTask>,
     peers: watch::Sender<Arc<[Peer]>>,
     intake: mpsc::Sender<Connection>,
     stop: CancellationToken,
@@ -38,29 +38,29 @@ pub struct Detector {
 impl Detector {
     /// Starts the thread. It sends heartbeats through `dialer` once the dialer's identity has an incarnation.
     pub fn start(dialer: Dialer) -> io::Result<Self> {
-        let judge = Arc::new(DetectorTask::new());
+        let detector = Arc::new(DetectorTask::new());
         let own = dialer.identity().id().name;
         let (intake, arrivals) = mpsc::channel(limits::INTAKE);
         let (peers, wanted) = watch::channel(Arc::from([]));
         let stop = CancellationToken::new();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        let (judging, stopping) = (Arc::clone(&judge), stop.clone());
+        let (judging, stopping) = (Arc::clone(&detector), stop.clone());
         let thread = std::thread::Builder::new().name("detector".to_owned()).spawn(move || {
             runtime.block_on(stopping.run_until_cancelled(run(dialer, judging, arrivals, wanted)));
             runtime.shutdown_timeout(Duration::ZERO);
         })?;
-        Ok(Self { own, judge, peers, intake, stop, thread: Mutex::new(Some(thread)) })
+        Ok(Self { own, detector, peers, intake, stop, thread: Mutex::new(Some(thread)) })
     }
 
     /// A task for the runtime that serves the node's shards. While that runtime does not run it, this node
     /// sends no heartbeats, so that its peers evict it.
     pub fn watch_workers(&self) -> impl Future<Output = ()> + Send + use<> {
-        let (judge, stop) = (Arc::clone(&self.judge), self.stop.clone());
+        let (detector, stop) = (Arc::clone(&self.detector), self.stop.clone());
         async move {
             let mut pulses = interval(limits::PULSE_EVERY);
             pulses.set_missed_tick_behavior(MissedTickBehavior::Delay);
             while stop.run_until_cancelled(pulses.tick()).await.is_some() {
-                judge.pulse();
+                detector.pulse();
             }
         }
     }
@@ -77,37 +77,37 @@ impl Detector {
         let others = peers.iter().filter(|peer| peer.name != self.own);
         let peers: Arc<[Peer]> = others.take(limits::SUBJECTS).cloned().collect();
         let incarnations: Vec<PeerId> = peers.iter().map(Peer::id).collect();
-        self.judge.watch(&incarnations);
+        self.detector.watch(&incarnations);
         self.peers.send_replace(peers);
     }
 
     /// Raises the heartbeat timeout for links with this round-trip time. Call it before [`Self::set_peers`].
     pub fn set_round_trip(&self, round_trip: Duration) {
-        self.judge.set_round_trip(round_trip);
+        self.detector.set_round_trip(round_trip);
     }
 
     /// Sets the zone of every node by name, including this one's; an empty zone is unknown. When all nodes of
     /// another zone fall silent together, they count as one against the eviction rate limit.
     pub fn set_zones(&self, zones: BTreeMap<String, String>) {
-        self.judge.set_zones(&self.own, zones);
+        self.detector.set_zones(&self.own, zones);
     }
 
     /// Evaluates a change of a link immediately. May be called on any thread.
     pub fn link(&self, peer: &PeerId, state: LinkState) {
-        self.judge.link(peer, state);
+        self.detector.link(peer, state);
     }
 
     /// The current suspects. The caller is expected to propose the eviction of those that are still up in the
     /// map.
     #[must_use]
     pub fn verdicts(&self) -> watch::Receiver<Verdicts> {
-        self.judge.verdicts()
+        self.detector.verdicts()
     }
 
     /// The counters, and the longest gaps since the last call.
     #[must_use]
     pub fn figures(&self) -> DetectorFigures {
-        self.judge.figures()
+        self.detector.figures()
     }
 
     /// Stops and joins the thread, which takes a few milliseconds.
@@ -130,24 +130,26 @@ impl Drop for Detector {
 
 impl std::fmt::Debug for Detector {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Detector").field("verdicts", &*self.judge.verdicts().borrow()).finish_non_exhaustive()
+        f.debug_struct("Detector")
+            .field("verdicts", &*self.detector.verdicts().borrow())
+            .finish_non_exhaustive()
     }
 }
 
 /// The thread's main loop.
 async fn run(
     dialer: Dialer,
-    judge: Arc<DetectorTask>,
+    detector: Arc<DetectorTask>,
     mut arrivals: mpsc::Receiver<Connection>,
     mut wanted: watch::Receiver<Arc<[Peer]>>,
 ) {
-    let mut hearing = Receivers::new(Arc::clone(&judge));
-    let mut sending = Senders::new(dialer, Arc::clone(&judge));
+    let mut hearing = Receivers::new(Arc::clone(&detector));
+    let mut sending = Senders::new(dialer, Arc::clone(&detector));
     let mut ticks = interval(limits::TICK);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         tokio::select! {
-            _at = ticks.tick() => judge.tick(),
+            _at = ticks.tick() => detector.tick(),
             Some(connection) = arrivals.recv() => hearing.begin(connection),
             Ok(()) = wanted.changed() => {
                 let peers = Arc::clone(&wanted.borrow_and_update());

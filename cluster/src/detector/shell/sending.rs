@@ -8,7 +8,7 @@ use tokio::task::{AbortHandle, JoinSet};
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
 use super::beat::Heartbeat;
-use super::judge::DetectorTask;
+use super::verdicts::DetectorTask;
 use crate::detector::limits;
 use crate::link::{Addressee, ConnectionKind, Dialer, Peer, Pipe};
 
@@ -18,14 +18,14 @@ type Destination = (Arc<str>, String);
 /// The senders, one for each peer.
 pub(super) struct Senders {
     dialer: Dialer,
-    judge: Arc<DetectorTask>,
+    detector: Arc<DetectorTask>,
     senders: JoinSet<()>,
     by_peer: BTreeMap<Destination, AbortHandle>,
 }
 
 impl Senders {
-    pub(super) fn new(dialer: Dialer, judge: Arc<DetectorTask>) -> Self {
-        Self { dialer, judge, senders: JoinSet::new(), by_peer: BTreeMap::new() }
+    pub(super) fn new(dialer: Dialer, detector: Arc<DetectorTask>) -> Self {
+        Self { dialer, detector, senders: JoinSet::new(), by_peer: BTreeMap::new() }
     }
 
     /// Replaces the recipients. A new incarnation at the same address keeps its connection.
@@ -42,7 +42,7 @@ impl Senders {
         });
         for to in wanted {
             if !self.by_peer.contains_key(&to) {
-                let sender = beat(self.dialer.clone(), to.clone(), Arc::clone(&self.judge));
+                let sender = beat(self.dialer.clone(), to.clone(), Arc::clone(&self.detector));
                 self.by_peer.insert(to, self.senders.spawn(sender));
             }
         }
@@ -50,14 +50,14 @@ impl Senders {
 }
 
 /// Sends heartbeats to one peer, reconnecting with backoff.
-async fn beat(dialer: Dialer, (name, addr): Destination, judge: Arc<DetectorTask>) {
+async fn beat(dialer: Dialer, (name, addr): Destination, detector: Arc<DetectorTask>) {
     let (first, last) = limits::RETRY;
     let mut wait = first;
     loop {
         match dialer.dial(&addr, Addressee::Node(name.to_string()), ConnectionKind::Beats).await {
             Ok(connection) => {
                 let began = Instant::now();
-                send(Pipe::new(connection), &dialer, &judge).await;
+                send(Pipe::new(connection), &dialer, &detector).await;
                 if began.elapsed() > last {
                     wait = first;
                 }
@@ -72,19 +72,19 @@ async fn beat(dialer: Dialer, (name, addr): Destination, judge: Arc<DetectorTask
 
 /// Sends heartbeats until the connection fails, but none before this node has an incarnation or while its
 /// workers are stuck.
-async fn send(mut pipe: Pipe, dialer: &Dialer, judge: &DetectorTask) {
+async fn send(mut pipe: Pipe, dialer: &Dialer, detector: &DetectorTask) {
     let mut beats = interval(limits::BEAT_EVERY);
     beats.set_missed_tick_behavior(MissedTickBehavior::Skip);
     loop {
         beats.tick().await;
         let incarnation = dialer.identity().incarnation();
-        if incarnation == 0 || judge.are_workers_stuck() {
+        if incarnation == 0 || detector.are_workers_stuck() {
             continue;
         }
         if pipe.send(Heartbeat { incarnation }.frame()).await.is_err() {
             return;
         }
-        judge.sent();
+        detector.sent();
     }
 }
 

@@ -10,7 +10,7 @@ use futures_util::stream::FuturesUnordered;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
 use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::Demand;
+use holdfast_conversation::session::event::CapacityDemand;
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_shard_api::api::{
@@ -125,7 +125,7 @@ pub fn meet_demand(
     state: &ApiState,
     principal: Principal,
     (tag, session, request): (u64, SessionId, ActRequest),
-    demand: Demand,
+    demand: CapacityDemand,
 ) {
     let completed = state.sessions().complete(principal, session, request, demand);
     jobs.push(Box::pin(async move { FinishedJob::Completed(tag, completed.await) }));

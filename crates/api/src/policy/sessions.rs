@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{Actor, Demand};
+use holdfast_conversation::session::event::{Actor, CapacityDemand};
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_mail::credentials;
 use holdfast_shard_api::api::access::Access;
@@ -87,7 +87,7 @@ impl<'a> Sessions<'a> {
         principal: Principal,
         session: SessionId,
         request: ActRequest,
-        demand: Demand,
+        demand: CapacityDemand,
     ) -> Reply<Receipt> {
         let router = Arc::clone(self.0);
         Box::pin(async move { capacity::complete(&*router, principal, session, request, demand).await })

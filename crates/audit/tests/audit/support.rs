@@ -9,7 +9,7 @@ use std::time::Duration;
 use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_store::runtime::{Runtime, SystemRuntime};
-use holdfast_store::store::rows::doubles::{Faulty, Memory};
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
 
 pub const HOUR: u64 = 3_600_000;
@@ -58,14 +58,14 @@ impl Runtime for Clock {
 }
 
 pub struct Node {
-    pub store: Arc<Faulty<Memory>>,
+    pub store: Arc<FaultyRows<Memory>>,
     pub clock: Arc<Clock>,
     pub log: AuditLog,
 }
 
 impl Node {
     pub fn start() -> Self {
-        let store = Arc::new(Faulty::new(Arc::<Memory>::default()));
+        let store = Arc::new(FaultyRows::new(Arc::<Memory>::default()));
         let clock = Arc::new(Clock { real: SystemRuntime::start(), now: AtomicU64::new(MARCH) });
         let log = AuditLog::start(store.clone(), clock.clone(), "n1");
         Self { store, clock, log }

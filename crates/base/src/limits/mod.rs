@@ -323,7 +323,7 @@ pub const SHORT_INCARNATION: u64 = 10_000;
 /// each time.
 pub const REST: u64 = 250;
 /// Maximum backoff before a rejoin, in milliseconds.
-pub const REST_MAX: u64 = 10_000;
+pub const REJOIN_BACKOFF_MAX: u64 = 10_000;
 /// Timeout of a request to the Kubernetes API server, in milliseconds.
 pub const KUBERNETES_WITHIN: u64 = 2_000;
 /// Milliseconds between retries of a Raft proposal to join the cluster or to end an incarnation.

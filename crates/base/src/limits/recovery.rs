@@ -22,7 +22,7 @@ pub const RECOVERY_SLOWED: u64 = 2;
 pub const RECOVERY_EARNED: u32 = 4;
 /// The maximum pause after a slow recovery read, in milliseconds. The finished read keeps its concurrency
 /// permit during the pause, so that the CPUs and the store are free for client requests.
-pub const RECOVERY_REST: u64 = 100;
+pub const RECOVERY_PAUSE_MAX: u64 = 100;
 /// Maximum number of concurrent retries of failed journal reads. Retrying all at once could overload the
 /// store. The limit is small enough for the retries to be combined into one Cassandra request.
 pub const READ_AGAIN_AT_ONCE: usize = 16;

@@ -8,7 +8,7 @@ use super::escapes::Reading;
 use super::fold::{self, Folded};
 use super::labels::Label;
 use super::numbers::{self, Scan};
-use super::{CARD_VISIBLE_DIGITS, Cover, Hit, Masked, Masks, Rule, count_digits};
+use super::{CARD_VISIBLE_DIGITS, Hit, MaskStyle, Masked, Masks, Rule, count_digits};
 
 /// The most earlier messages that one number is spread over.
 pub const EARLIER_MESSAGES: usize = 4;
@@ -21,7 +21,7 @@ const REPLY_BYTES: usize = 32;
 
 /// The stored messages that precede a new one.
 #[derive(Clone, Debug, Default)]
-pub struct Earlier<'a> {
+pub struct EarlierMessages<'a> {
     /// Those of the same side, newest first.
     pub own: Vec<&'a str>,
     /// The other side's message, if it is the latest.
@@ -60,7 +60,7 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
-impl Earlier<'_> {
+impl EarlierMessages<'_> {
     /// Whether the sender's last message has a card number, not counting one with its expiry date.
     fn ends_with_card(&self) -> bool {
         let has_expiry = |scan: Scan<'_>, _: &Folded<'_>| {
@@ -96,7 +96,7 @@ impl Earlier<'_> {
 impl Masks {
     /// Like [`Self::hide`], for a message that follows others.
     #[must_use]
-    pub fn hide_after<'a>(&self, earlier: &Earlier<'_>, text: &'a str) -> Masked<'a> {
+    pub fn hide_after<'a>(&self, earlier: &EarlierMessages<'_>, text: &'a str) -> Masked<'a> {
         let mut found = Vec::from_iter(self.rest_of_number(earlier, text));
         if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
             found.extend(earlier.security_codes(text).into_iter().map(|place| whole(place, card)));
@@ -110,7 +110,7 @@ impl Masks {
 
     /// Joins the last digits of earlier messages to the first ones of `text`, and finds a number that spans
     /// them. All of its new part is masked, because the earlier parts stay readable.
-    fn rest_of_number(&self, earlier: &Earlier<'_>, text: &str) -> Option<Hit> {
+    fn rest_of_number(&self, earlier: &EarlierMessages<'_>, text: &str) -> Option<Hit> {
         let start = text.find(is_digit)?;
         let new = &text[start..text.floor_char_boundary(start + WINDOW_BYTES)];
         let tails = earlier.own.iter().take_while(|message| !has_masked_card(message));
@@ -137,5 +137,5 @@ impl Masks {
 }
 
 const fn whole(place: Range<usize>, rule: usize) -> Hit {
-    Hit { place, reading: Reading::Literal, cover: Cover::Stars { visible_digits: 0 }, rule }
+    Hit { place, reading: Reading::Literal, cover: MaskStyle::Stars { visible_digits: 0 }, rule }
 }

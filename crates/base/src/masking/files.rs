@@ -1,6 +1,6 @@
 //! Masks a text file in place. Its size and encoding stay, so a custom rule's replacement is not used.
 
-use super::{Cover, HIDDEN, Masks, Rule, fold};
+use super::{HIDDEN, MaskStyle, Masks, Rule, fold};
 
 const STAR: u8 = HIDDEN as u8;
 
@@ -8,8 +8,9 @@ impl Masks {
     /// Only the rule for cards, and the exceptions.
     #[must_use]
     pub fn only_cards(mut self) -> Self {
-        self.rules
-            .retain(|named| matches!(named.rule, Rule::Card) || matches!(named.rule.cover(), Cover::Keep));
+        self.rules.retain(|named| {
+            matches!(named.rule, Rule::Card) || matches!(named.rule.cover(), MaskStyle::Keep)
+        });
         self
     }
 
@@ -42,7 +43,8 @@ impl Masks {
             return;
         }
         for hit in self.merged_hits(text, "") {
-            let visible = if let Cover::Stars { visible_digits } = hit.cover { visible_digits } else { 0 };
+            let visible =
+                if let MaskStyle::Stars { visible_digits } = hit.cover { visible_digits } else { 0 };
             let characters = super::stars(&text[hit.place.clone()], hit.reading, visible);
             for (place, _) in characters.filter(|(_, is_hidden)| *is_hidden) {
                 let start = hit.place.start + place.start;

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::ops::Range;
 
 use super::escapes::{Reading, backslash};
-use super::{Cover, Hit, Keys, Masked, Masks};
+use super::{Hit, Keys, MaskStyle, Masked, Masks};
 
 /// Levels of JSON inside a JSON string that stay valid. Deeper levels are masked as text.
 pub(super) const NESTING: usize = 3;
@@ -151,7 +151,7 @@ impl Masks {
             let content = token.content(text);
             let hit = spanning.get(spanning.partition_point(|hit| hit.place.end <= content.start));
             let masked = match hit.filter(|hit| hit.place.start < content.end) {
-                Some(hit) if !matches!(hit.cover, Cover::Keep) => hide_whole(&value, hit.rule),
+                Some(hit) if !matches!(hit.cover, MaskStyle::Keep) => hide_whole(&value, hit.rule),
                 Some(hit) if hit.place.start <= content.start && content.end <= hit.place.end => {
                     Masked::unchanged(&value)
                 }
@@ -200,6 +200,6 @@ impl Masks {
 
 fn hide_whole(value: &str, rule: usize) -> Masked<'static> {
     let mut shown = String::new();
-    Cover::Stars { visible_digits: 0 }.put(value, Reading::Literal, &mut shown);
+    MaskStyle::Stars { visible_digits: 0 }.put(value, Reading::Literal, &mut shown);
     Masked { text: Cow::Owned(shown), hits: vec![rule], live: None }
 }

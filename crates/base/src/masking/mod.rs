@@ -30,7 +30,7 @@ use std::ops::Range;
 
 use builtin::national::{self, National};
 use builtin::{card, iban, phone, security_code};
-pub use continued::{EARLIER_MESSAGES, Earlier, may_continue};
+pub use continued::{EARLIER_MESSAGES, EarlierMessages, may_continue};
 use escapes::Reading;
 use fold::Folded;
 pub use json::is_json;
@@ -124,7 +124,7 @@ impl Keys {
 
 /// How a match is masked.
 #[derive(Clone, Debug)]
-enum Cover {
+enum MaskStyle {
     /// Stars replace the match's letters and digits, except for the last `visible_digits` digits.
     Stars { visible_digits: usize },
     /// This text replaces the whole match.
@@ -137,7 +137,7 @@ enum Cover {
 struct Hit {
     place: Range<usize>,
     reading: Reading,
-    cover: Cover,
+    cover: MaskStyle,
     rule: usize,
 }
 
@@ -302,7 +302,7 @@ impl Masks {
             };
             hits.extend(found.iter().map(|place| hit(place, rule.cover())));
             let codes = codes.iter().flatten().filter(is_apart);
-            hits.extend(codes.map(|place| hit(place, Cover::Stars { visible_digits: 0 })));
+            hits.extend(codes.map(|place| hit(place, MaskStyle::Stars { visible_digits: 0 })));
         }
         hits
     }
@@ -322,16 +322,18 @@ impl Rule {
         }
     }
 
-    fn cover(&self) -> Cover {
+    fn cover(&self) -> MaskStyle {
         match self {
-            Self::Card => Cover::Stars { visible_digits: CARD_VISIBLE_DIGITS },
+            Self::Card => MaskStyle::Stars { visible_digits: CARD_VISIBLE_DIGITS },
             Self::Custom(pattern) => pattern.cover(),
-            Self::Iban | Self::Email | Self::Phone | Self::National(_) => Cover::Stars { visible_digits: 0 },
+            Self::Iban | Self::Email | Self::Phone | Self::National(_) => {
+                MaskStyle::Stars { visible_digits: 0 }
+            }
         }
     }
 }
 
-impl Cover {
+impl MaskStyle {
     fn put(&self, hit: &str, reading: Reading, shown: &mut String) {
         let visible_digits = match self {
             Self::Word(word) => return shown.push_str(word),
@@ -372,15 +374,15 @@ fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     shown
 }
 
-/// Sorts the matches, drops those that overlap an exception ([`Cover::Keep`]), and merges those that overlap
-/// each other.
+/// Sorts the matches, drops those that overlap an exception ([`MaskStyle::Keep`]), and merges those that
+/// overlap each other.
 fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     let overlap = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
     // If a literal and a decoded match start at the same offset, prefer the decoded match. Masking the
     // decoded match keeps the escapes intact.
     hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Reading::Literal));
     let mut kept: Vec<Range<usize>> = Vec::new();
-    for hit in hits.iter().filter(|hit| matches!(hit.cover, Cover::Keep)) {
+    for hit in hits.iter().filter(|hit| matches!(hit.cover, MaskStyle::Keep)) {
         // Keep the end offsets in ascending order, so that a binary search works on the list.
         let end = kept.last().map_or(0, |last| last.end).max(hit.place.end);
         kept.push(hit.place.start..end);
@@ -394,7 +396,7 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
         match merged.last_mut().filter(|last| overlap(&last.place, &hit.place)) {
             Some(last) if last.place.end < hit.place.end => {
                 last.place.end = hit.place.end;
-                last.cover = Cover::Stars { visible_digits: 0 };
+                last.cover = MaskStyle::Stars { visible_digits: 0 };
                 last.rule = if live(last.rule) { hit.rule } else { last.rule };
             }
             // Staff may see a merged match unmasked only if all of its rules are `live`.

@@ -32,7 +32,7 @@ pub(super) enum Gap {
 
 /// The characters that a number consists of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Made {
+pub(super) enum CharacterSet {
     /// Only digits. The number may be directly adjacent to letters.
     OfDigits,
     /// Digits and letters.
@@ -142,7 +142,7 @@ pub(super) fn has_form(pieces: &[Piece], form: &[usize]) -> bool {
 pub(super) fn find(
     text: &str,
     pieces: &[Piece],
-    made: Made,
+    made: CharacterSet,
     lengths: Range<usize>,
     is_valid: impl Fn(&[u8], &[Piece]) -> bool,
 ) -> Vec<Range<usize>> {
@@ -163,12 +163,12 @@ pub(super) fn find(
 fn longest(
     text: &str,
     pieces: &[Piece],
-    made: Made,
+    made: CharacterSet,
     lengths: &Range<usize>,
     is_valid: impl Fn(&[u8], &[Piece]) -> bool,
     characters: &mut Vec<u8>,
 ) -> Option<usize> {
-    if made == Made::OfBoth && pieces[0].before == Gap::Joined {
+    if made == CharacterSet::OfBoth && pieces[0].before == Gap::Joined {
         return None;
     }
     characters.clear();
@@ -176,11 +176,12 @@ fn longest(
     for (at, piece) in pieces.iter().enumerate() {
         let is_adjacent = at == 0 || !matches!(piece.before, Gap::Text | Gap::Mark);
         let fits = characters.len() + piece.place.len() < lengths.end;
-        if !is_adjacent || !fits || (made == Made::OfDigits && !piece.is_digits) {
+        if !is_adjacent || !fits || (made == CharacterSet::OfDigits && !piece.is_digits) {
             break;
         }
         characters.extend(text.as_bytes()[piece.place.clone()].iter().map(u8::to_ascii_uppercase));
-        let ends = made == Made::OfDigits || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
+        let ends = made == CharacterSet::OfDigits
+            || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
         if ends && lengths.contains(&characters.len()) && is_valid(characters, &pieces[..=at]) {
             last = Some(at);
         }

@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 
 use regex::{Regex, RegexBuilder};
 
-use super::Cover;
+use super::MaskStyle;
 
 /// The size limit of a compiled pattern. Larger ones are slow on long texts.
 const COMPILED_BYTES: usize = 1 << 20;
@@ -83,11 +83,11 @@ impl Compiled {
         self.regex.find_iter(text).map(|found| found.range()).filter(|place| !place.is_empty()).collect()
     }
 
-    pub(super) fn cover(&self) -> Cover {
+    pub(super) fn cover(&self) -> MaskStyle {
         match (&self.replace, self.keep) {
-            (_, true) => Cover::Keep,
-            (Some(replacement), false) => Cover::Word(replacement.clone()),
-            (None, false) => Cover::Stars { visible_digits: 0 },
+            (_, true) => MaskStyle::Keep,
+            (Some(replacement), false) => MaskStyle::Word(replacement.clone()),
+            (None, false) => MaskStyle::Stars { visible_digits: 0 },
         }
     }
 }

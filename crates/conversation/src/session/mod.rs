@@ -65,7 +65,7 @@ pub use decide::routing::request::requirements;
 pub use effects::{ActionRequest, Effect, OutboundId, PendingEffect, outbound};
 pub use follow_up::{FollowUp, FollowUpReason, Recipient};
 pub use rejection::Rejection;
-pub use sanitize::mask::Hidden;
+pub use sanitize::mask::MaskedParts;
 pub use state::action::{ActionStage, OpenAction};
 pub use state::center::consult::{Colleague, OpenConsult};
 pub use state::center::deferral::{DEFERRED, Deferral, ReplyOutlook};

@@ -5,7 +5,7 @@ use holdfast_base::codec::interned::get_field_name;
 use holdfast_base::types::Seq;
 use holdfast_config::center::FileRejection;
 
-use crate::session::event::{Demand, Redirect};
+use crate::session::event::{CapacityDemand, Redirect};
 
 /// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
 #[rustfmt::skip]
@@ -93,7 +93,7 @@ pub enum Rejection {
     /// The request is valid, and must be sent again with capacity. Clients never get this.
     #[error("the agent's capacity must be reserved first")]
     #[peer(200)]
-    NeedsCapacity(#[peer(200)] Box<Demand>),
+    NeedsCapacity(#[peer(200)] Box<CapacityDemand>),
     #[error("there is no such consult")]
     #[peer(62)]
     NoConsult,

@@ -15,7 +15,7 @@ use holdfast_conversation::session::event::Event;
 use holdfast_indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
 use holdfast_search::Request;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
+use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, SourceResult};
 use holdfast_shard_api::record_month;
 use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::changes::{Change, ChangeState, Subject};
@@ -93,7 +93,7 @@ impl JournalSource for Source {
         Arc::new(center)
     }
 
-    fn center_version(&self, _: u64) -> Sourced<Arc<Center>> {
+    fn center_version(&self, _: u64) -> SourceResult<Arc<Center>> {
         Box::pin(std::future::ready(Ok(None)))
     }
 
@@ -101,13 +101,13 @@ impl JournalSource for Source {
         unreachable!("the indexer ignores agents")
     }
 
-    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
         let events = self.journals.lock().get(&id).cloned().transpose();
         *self.reads.lock().entry(id).or_default() += 1;
         Box::pin(ready(events.map(|events| events.map(|events| Journal { events, is_archived: false }))))
     }
 
-    fn agent_day(&self, _: AgentId, _: u32) -> Sourced<Journal<AgentEvent>> {
+    fn agent_day(&self, _: AgentId, _: u32) -> SourceResult<Journal<AgentEvent>> {
         unreachable!("the indexer ignores agents")
     }
 }

@@ -20,13 +20,13 @@ const DAY: u64 = 86_400_000;
 pub enum CleanupReason {
     /// The upload has started. An event may or may not refer to the file.
     Begun,
-    /// An event refers to the file. The file is due for deletion at [`Noted::at`].
+    /// An event refers to the file. The file is due for deletion at [`LedgerEntry::at`].
     Until,
 }
 
 /// An entry of the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Noted {
+pub struct LedgerEntry {
     pub copy: FileCopy,
     /// When the upload started, or when the file is due for deletion.
     pub at: Time,
@@ -46,16 +46,16 @@ impl Ledger {
         Self { rows }
     }
 
-    pub(super) async fn begin(&self, copy: FileCopy, at: Time) -> Result<Noted, FilesError> {
-        let noted = Noted { copy, at, why: CleanupReason::Begun };
+    pub(super) async fn begin(&self, copy: FileCopy, at: Time) -> Result<LedgerEntry, FilesError> {
+        let noted = LedgerEntry { copy, at, why: CleanupReason::Begun };
         self.put(&noted).await.map(|()| noted)
     }
 
     /// Removes the entry `noted`. Call this once an event is known to refer to the file. If the file has a
     /// retention period (`keep`, in milliseconds), an entry for the file's deletion is added first.
-    pub(super) async fn settle(&self, noted: &Noted, keep: Option<u64>) -> Result<(), FilesError> {
+    pub(super) async fn settle(&self, noted: &LedgerEntry, keep: Option<u64>) -> Result<(), FilesError> {
         if let Some(keep) = keep {
-            self.put(&Noted { at: noted.at.plus(keep), why: CleanupReason::Until, ..*noted }).await?;
+            self.put(&LedgerEntry { at: noted.at.plus(keep), why: CleanupReason::Until, ..*noted }).await?;
         }
         self.forget(noted).await
     }
@@ -64,7 +64,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store does not confirm the deletion.
-    pub async fn forget(&self, noted: &Noted) -> Result<(), FilesError> {
+    pub async fn forget(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
         self.delete_row(noted.place()).await
     }
 
@@ -78,9 +78,9 @@ impl Ledger {
     }
 
     /// Hides a file that is under a legal hold, and postpones its deletion.
-    pub(super) async fn hide(&self, noted: &Noted, until: Time) -> Result<(), FilesError> {
+    pub(super) async fn hide(&self, noted: &LedgerEntry, until: Time) -> Result<(), FilesError> {
         self.put_row(hidden_place(noted.copy)).await?;
-        let postponed = Noted { at: until, why: CleanupReason::Until, ..*noted };
+        let postponed = LedgerEntry { at: until, why: CleanupReason::Until, ..*noted };
         self.put(&postponed).await?;
         if postponed == *noted { Ok(()) } else { self.forget(noted).await }
     }
@@ -98,7 +98,7 @@ impl Ledger {
         self.delete_row(hidden_place(copy)).await
     }
 
-    async fn put(&self, noted: &Noted) -> Result<(), FilesError> {
+    async fn put(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
         self.put_row(noted.place()).await
     }
 
@@ -111,7 +111,7 @@ impl Ledger {
     }
 
     /// The entries from the start of the day of `at`, up to and including `at`.
-    pub(super) async fn due(&self, why: CleanupReason, at: Time) -> Result<Vec<Noted>, FilesError> {
+    pub(super) async fn due(&self, why: CleanupReason, at: Time) -> Result<Vec<LedgerEntry>, FilesError> {
         let mut from = Bytes::new();
         let mut all = Vec::new();
         loop {
@@ -134,7 +134,7 @@ impl Ledger {
     }
 }
 
-impl Noted {
+impl LedgerEntry {
     fn place(&self) -> (Bytes, Bytes) {
         let key = [&self.at.0.to_be_bytes()[..], &self.copy.session.0, &self.copy.key.to_be_bytes()].concat();
         (partition(self.why, self.at), key.into())
@@ -154,11 +154,11 @@ fn partition(why: CleanupReason, at: Time) -> Bytes {
     index_partition(name, &(at.0 / DAY).to_string())
 }
 
-fn parse(why: CleanupReason, key: &[u8]) -> Option<Noted> {
+fn parse(why: CleanupReason, key: &[u8]) -> Option<LedgerEntry> {
     let (at, rest) = key.split_first_chunk::<8>()?;
     let (session, key) = rest.split_first_chunk::<16>()?;
     let key = u128::from_be_bytes(key.try_into().ok()?);
-    Some(Noted {
+    Some(LedgerEntry {
         copy: FileCopy { session: SessionId(*session), key },
         at: Time(u64::from_be_bytes(*at)),
         why,

@@ -124,7 +124,7 @@ impl Files {
     ///
     /// # Errors
     /// The conversation store does not confirm the write.
-    pub async fn note(&self, copy: FileCopy) -> Result<ledger::Noted, FilesError> {
+    pub async fn note(&self, copy: FileCopy) -> Result<ledger::LedgerEntry, FilesError> {
         self.within(self.ledger.begin(copy, self.runtime.now())).await
     }
 
@@ -175,7 +175,7 @@ impl Files {
     /// # Errors
     /// The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so
     /// a later sweep retries the deletion.
-    pub async fn retire(&self, noted: &ledger::Noted, now: Time) -> Result<(), FilesError> {
+    pub async fn retire(&self, noted: &ledger::LedgerEntry, now: Time) -> Result<(), FilesError> {
         let is_held = self.holds.is_held(noted.copy.session).await;
         if is_held.map_err(|error| FilesError::Away(format!("the legal holds cannot be read: {error}")))? {
             return self.within(self.ledger.hide(noted, now.plus(HELD_RETRY_AFTER))).await;
@@ -212,7 +212,7 @@ pub struct Upload {
     /// The destination.
     pub copy: FileCopy,
     writer: FileWriter,
-    noted: ledger::Noted,
+    noted: ledger::LedgerEntry,
     files: Files,
 }
 

@@ -15,7 +15,7 @@ use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 
-use super::ledger::{CleanupReason, Noted};
+use super::ledger::{CleanupReason, LedgerEntry};
 use super::{FileCopy, Files, FilesError};
 
 const DAY: u64 = 86_400_000;
@@ -85,7 +85,7 @@ impl Sweeper {
         Ok(())
     }
 
-    async fn process(&self, noted: &Noted, now: Time) -> Result<(), FilesError> {
+    async fn process(&self, noted: &LedgerEntry, now: Time) -> Result<(), FilesError> {
         let unknown = |error: RequestError| FilesError::Away(error.to_string());
         match (self.find_reference(noted.copy).await.map_err(unknown)?, noted.why) {
             (Reference::By(_), CleanupReason::Begun) => {

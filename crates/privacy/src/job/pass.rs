@@ -142,7 +142,7 @@ impl<'a> Walk<'a> {
                 }
                 let coverage = Coverage::new(privacy, privacy.active_holds().await?);
                 let judge =
-                    |session: &SessionId| job.judge_conversation(&coverage, *session, service, cutoff);
+                    |session: &SessionId| job.decide_conversation(&coverage, *session, service, cutoff);
                 let verdicts = concurrently(page.iter().map(judge).collect()).await;
                 self.apply(scope, verdicts).await?;
                 if privacy.source.center().level >= MAILBOX_RETENTION_LEVEL {
@@ -200,7 +200,7 @@ impl<'a> Walk<'a> {
     async fn contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
         let job = self.job;
         let holds = self.job.privacy.active_holds().await?;
-        let judge = |contact: &ContactId| job.judge_contact(&holds, *contact, cutoff);
+        let judge = |contact: &ContactId| job.decide_contact(&holds, *contact, cutoff);
         let verdicts = concurrently(contacts.iter().map(judge).collect()).await;
         self.apply(&Scope::Contacts, verdicts).await?;
         self.may_continue(&Scope::Contacts).await
@@ -233,7 +233,7 @@ impl Job {
         self.privacy.update(scope.key(), store).await.map(drop)
     }
 
-    async fn judge_conversation(
+    async fn decide_conversation(
         &self,
         coverage: &Coverage<'_>,
         id: SessionId,
@@ -264,7 +264,7 @@ impl Job {
     }
 
     /// The directory checks again under its locks that no member has a conversation or a later change.
-    async fn judge_contact(&self, holds: &ActiveHolds, id: ContactId, cutoff: Time) -> Result<Verdict> {
+    async fn decide_contact(&self, holds: &ActiveHolds, id: ContactId, cutoff: Time) -> Result<Verdict> {
         let privacy = &self.privacy;
         let reader = self.privacy.contacts();
         let Some(contact) = reader.stored_contact(id).await?.filter(|contact| contact.id() == id) else {

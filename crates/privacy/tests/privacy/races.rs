@@ -13,7 +13,7 @@ use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::Event;
 use holdfast_privacy::api::{ErasureStatus, NewErasure, NewLegalHold};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
-use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
+use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, SourceResult};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
@@ -139,7 +139,7 @@ impl JournalSource for Flaky {
         self.source.center()
     }
 
-    fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
+    fn center_version(&self, version: u64) -> SourceResult<Arc<Center>> {
         self.source.center_version(version)
     }
 
@@ -147,11 +147,11 @@ impl JournalSource for Flaky {
         self.source.agents()
     }
 
-    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
         self.source.conversation(id)
     }
 
-    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
+    fn agent_day(&self, agent: AgentId, run: u32) -> SourceResult<Journal<AgentEvent>> {
         self.source.agent_day(agent, run)
     }
 }

@@ -14,7 +14,7 @@ use holdfast_store::runtime::Runtime;
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::monthly::{BUSY_AFTER, ListWriter};
 use holdfast_store::store::reading::Proof;
-use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::doubles::FaultyRows;
 use holdfast_store::store::rows::{Mutation, Table};
 
 use super::world::{DAY, HOUR, START, World, center, contact_hold, of_session, session_hold};
@@ -277,7 +277,7 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
 #[expect(clippy::disallowed_methods, reason = "the paused clock counts the round trips")]
 async fn the_estimate_does_not_take_a_round_trip_for_each_month() {
     let world = World::new().await;
-    let store = Arc::new(Faulty::new(world.store.copy()));
+    let store = Arc::new(FaultyRows::new(world.store.copy()));
     let shards = holdfast_shard::start(world.clock.clone(), store.clone(), 1).await.unwrap();
     let router: Arc<dyn StaffRouter> = shards.router.clone();
     let new = parse(&[Source { name: "center.toml", text: &center("keep = '1d'", "") }]).unwrap();

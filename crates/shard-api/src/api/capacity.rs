@@ -10,7 +10,7 @@
 use holdfast_base::types::SessionId;
 use holdfast_conversation::agent::event::Pull;
 use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Demand, PullReservation};
+use holdfast_conversation::session::event::{CapacityDemand, PullReservation};
 use holdfast_conversation::session::input::{Act, ActRequest};
 
 use super::request::Request;
@@ -46,9 +46,9 @@ pub async fn complete(
     principal: Principal,
     session: SessionId,
     request: ActRequest,
-    demand: Demand,
+    demand: CapacityDemand,
 ) -> Result<Receipt, RequestError> {
-    let Demand { agent, queue, weight, allowance } = demand;
+    let CapacityDemand { agent, queue, weight, allowance } = demand;
     let reservation = if matches!(request.act, Act::Consult(_)) {
         // The session makes the reservation itself, once it has stored the request.
         router.send(Request::AgentSummary { agent }).await?.into_agent()?.admits(session, weight)?;

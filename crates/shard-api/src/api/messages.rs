@@ -152,7 +152,7 @@ pub struct ErasureOrder {
 
 /// A message to a shard's worker.
 #[derive(Debug)]
-pub enum Msg {
+pub enum WorkerMessage {
     Session(SessionId, ToSession),
     Agent(AgentId, ToAgent),
     /// The matchmaker's estimated queue positions and wait times for this shard's waiting sessions.

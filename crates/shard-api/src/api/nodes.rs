@@ -70,7 +70,7 @@ pub enum Method {
 /// No response arrived. The other node may still have executed the call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the other node did not respond")]
-pub struct Lost;
+pub struct NoResponse;
 
 /// The transport to other nodes.
 pub trait Peers: Send + Sync + 'static {
@@ -81,14 +81,14 @@ pub trait Peers: Send + Sync + 'static {
         method: Method,
         body: Bytes,
         within: Duration,
-    ) -> BoxFuture<Result<Bytes, Lost>>;
+    ) -> BoxFuture<Result<Bytes, NoResponse>>;
 
     /// Opens a stream of messages from a node. The stream lasts until that node closes it, or until the
     /// connection is lost.
     ///
     /// # Errors
     /// The node is currently unreachable.
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost>;
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse>;
 
     /// The configured round-trip time between sites; `None` if the cluster has one site.
     fn round_trip(&self) -> Option<Duration> {

@@ -7,7 +7,7 @@ use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::{Provenance, VersionRow, text_hash};
 use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::Rows;
-use holdfast_store::store::rows::doubles::{Faulty, Memory};
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 
 use super::upgrade::{Upgrade, UpgradeError};
 use super::versions::{self, KIND};
@@ -36,7 +36,7 @@ async fn assert_migrated_once(rows: &dyn Rows) {
 async fn a_kill_at_each_write_leaves_a_store_that_migrates_once() {
     for passing in 0..=2 {
         let (rows, runtime) = old_store().await;
-        let killed = Faulty::new(rows.clone());
+        let killed = FaultyRows::new(rows.clone());
         killed.hang_swap_after(passing);
         let result = pending(&killed).await.commit(&killed, &*runtime).now_or_never();
         assert_eq!(result.is_some(), passing == 2, "it has two writes");

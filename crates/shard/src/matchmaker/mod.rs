@@ -56,19 +56,19 @@ pub struct MatchmakerTask {
     settled: Time,
     /// Whether a request is older than this matchmaker.
     has_taken_over: bool,
-    agent_silence: Silence<AgentId>,
-    request_silence: Silence<RequestId>,
+    agent_silence: SilentRounds<AgentId>,
+    request_silence: SilentRounds<RequestId>,
 }
 
 /// For how many rounds each sender has not repeated its message. Rounds are counted instead of time, so that
 /// a pause of this process removes nobody.
-struct Silence<K> {
+struct SilentRounds<K> {
     rounds: BTreeMap<K, u8>,
     rounds_max: u8,
     next_round: Time,
 }
 
-impl<K: Ord> Silence<K> {
+impl<K: Ord> SilentRounds<K> {
     const fn new(rounds_max: u8) -> Self {
         Self { rounds: BTreeMap::new(), rounds_max, next_round: Time(0) }
     }
@@ -101,8 +101,8 @@ impl MatchmakerTask {
             started: runtime.now(),
             settled: steady.now().plus(SETTLE_FOR),
             has_taken_over: false,
-            agent_silence: Silence::new(SILENT_ROUNDS_MAX),
-            request_silence: Silence::new(STALE_ROUNDS_MAX),
+            agent_silence: SilentRounds::new(SILENT_ROUNDS_MAX),
+            request_silence: SilentRounds::new(STALE_ROUNDS_MAX),
             steady,
             matchmaker: Matchmaker::new(centers.current()),
             runtime,
@@ -315,7 +315,7 @@ mod tests {
 
     #[test]
     fn an_agent_who_stops_announcing_is_signed_out_but_not_by_a_pause_of_the_matchmaker() {
-        let mut silence = Silence::new(SILENT_ROUNDS_MAX);
+        let mut silence = SilentRounds::new(SILENT_ROUNDS_MAX);
         let ann = AgentId("ann".into());
         silence.rounds.insert(ann.clone(), 0);
         let hour = 3_600_000;

@@ -19,7 +19,7 @@ use tokio::sync::Notify;
 
 use super::sites::{Cause, Isolation};
 use crate::services::NodeServices;
-use crate::services::health::{Peer, Standing};
+use crate::services::health::{Peer, ServingState};
 
 /// The timeout of a request for a report. It spans a stall of the node that asks.
 const REPORT_WITHIN: Duration = Duration::from_secs(2);
@@ -63,19 +63,19 @@ impl HealthWatch {
         let mut withdrawn_at = None;
         loop {
             match self.compare(me).await {
-                Standing::Serving => {}
-                Standing::Announced => continue,
-                Standing::Withdrawn => {
+                ServingState::Serving => {}
+                ServingState::Announced => continue,
+                ServingState::Withdrawn => {
                     let since = *withdrawn_at.get_or_insert_with(|| self.withdraw(isolation));
                     self.drain(me, since).await;
                 }
-                Standing::Returning => self.give_up(me).await,
+                ServingState::Returning => self.give_up(me).await,
             }
             probed.notified().await;
         }
     }
 
-    async fn compare(&self, me: Incarnation) -> Standing {
+    async fn compare(&self, me: Incarnation) -> ServingState {
         let own = self.services.health_report();
         metrics::health().store.set(own.store_ms.into());
         metrics::health().stall.set(own.stall_ms.into());

@@ -63,7 +63,7 @@ impl EndReason {
 }
 
 /// The result of a background job.
-enum Done {
+enum JobResult {
     /// A fence is stored.
     Fenced(Incarnation),
     /// A shard was handed over.
@@ -79,7 +79,7 @@ enum Done {
 /// An input to the incarnation's event loop.
 enum Event {
     Map,
-    Done(Done),
+    Done(JobResult),
     Ended(Ended),
     Order(Drain),
 }
@@ -97,7 +97,7 @@ pub(super) struct RunningIncarnation {
     working: BTreeMap<Shard, Epoch>,
     /// The shards that are being released.
     leaving: BTreeMap<Shard, Epoch>,
-    jobs: FuturesUnordered<BoxFuture<Done>>,
+    jobs: FuturesUnordered<BoxFuture<JobResult>>,
     draining: Option<Drain>,
     /// Whether this incarnation was drained by an operator, or because it is slow.
     is_drained: bool,
@@ -267,7 +267,7 @@ impl RunningIncarnation {
                 runtime.sleep(Duration::from_millis(pause)).await;
                 pause = (pause * 2).min(limits::REWRITE_MAX);
             }
-            Done::Fenced(incarnation)
+            JobResult::Fenced(incarnation)
         }));
     }
 
@@ -283,7 +283,7 @@ impl RunningIncarnation {
             let with_matchmaker = std::mem::replace(&mut self.matchmaker_epoch, epoch) != epoch;
             self.services.local_shards.shards_moved(with_matchmaker);
             let pause = self.services.runtime.sleep(Duration::from_millis(limits::MOVED_AGAIN));
-            self.jobs.push(Box::pin(pause.map(move |()| Done::Paused { with_matchmaker })));
+            self.jobs.push(Box::pin(pause.map(move |()| JobResult::Paused { with_matchmaker })));
         }
     }
 
@@ -335,7 +335,7 @@ impl RunningIncarnation {
             if let Some(recovered) = next {
                 recovered.await;
             }
-            Done::Released(shard, epoch)
+            JobResult::Released(shard, epoch)
         }));
     }
 
@@ -353,28 +353,28 @@ impl RunningIncarnation {
         }
     }
 
-    fn done(&mut self, done: Done) {
+    fn done(&mut self, done: JobResult) {
         match done {
-            Done::Fenced(incarnation) => {
+            JobResult::Fenced(incarnation) => {
                 self.fences.stored(incarnation);
                 let ownership_log = self.ownership_log.clone();
                 self.jobs.push(Box::pin(async move {
                     // If this fails, a later takeover writes the same fence again, which is harmless.
                     let _ = ownership_log.propose(Command::Fenced { incarnation }).await;
-                    Done::Proposed
+                    JobResult::Proposed
                 }));
             }
-            Done::Released(shard, epoch) => {
+            JobResult::Released(shard, epoch) => {
                 if self.leaving.get(&shard) == Some(&epoch) {
                     self.leaving.remove(&shard);
                     holdfast_store::metrics::cluster().handed_over.inc();
                 }
             }
-            Done::Paused { with_matchmaker } => {
+            JobResult::Paused { with_matchmaker } => {
                 self.pausing = false;
                 self.services.local_shards.shards_moved(with_matchmaker);
             }
-            Done::Probed(reach, probe) => {
+            JobResult::Probed(reach, probe) => {
                 self.services.takeover_log.tell();
                 if reach == StoreReachability::Silent {
                     self.services.health.lock().record_outage();
@@ -389,7 +389,7 @@ impl RunningIncarnation {
                 }
                 self.probe_store();
             }
-            Done::Proposed => {}
+            JobResult::Proposed => {}
         }
     }
 
@@ -417,7 +417,7 @@ impl RunningIncarnation {
             let began = Duration::from_nanos(runtime.monotonic());
             let reach = probe.run().await;
             let store = Duration::from_nanos(runtime.monotonic()).saturating_sub(began);
-            Done::Probed(reach, Probe { stall: began.saturating_sub(due), store })
+            JobResult::Probed(reach, Probe { stall: began.saturating_sub(due), store })
         }));
     }
 
@@ -447,7 +447,7 @@ impl RunningIncarnation {
         self.jobs.push(Box::pin(async move {
             // Best effort: the shutdown continues even if the proposal fails.
             let _ = ownership_log.propose(Command::Drain { incarnation }).await;
-            Done::Proposed
+            JobResult::Proposed
         }));
     }
 

@@ -81,7 +81,7 @@ impl RejoinBackoff {
         self.short =
             if lasted < Duration::from_millis(limits::SHORT_INCARNATION) { self.short + 1 } else { 0 };
         let Some(doublings) = self.short.checked_sub(2) else { return Duration::ZERO };
-        let rest = limits::REST.saturating_mul(1 << doublings.min(10)).min(limits::REST_MAX);
+        let rest = limits::REST.saturating_mul(1 << doublings.min(10)).min(limits::REJOIN_BACKOFF_MAX);
         Duration::from_millis(rest)
     }
 }

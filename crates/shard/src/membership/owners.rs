@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use holdfast_ownership::{Holding, Incarnation, Shard, State};
+use holdfast_ownership::{Incarnation, Shard, ShardOwnership, State};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
 use holdfast_shard_api::api::ownership::OwnershipLog;
@@ -32,7 +32,7 @@ impl MapOwners {
         let mut changed = self.ownership_log.changed();
         let mut before = Vec::new();
         loop {
-            let now: Vec<Holding> =
+            let now: Vec<ShardOwnership> =
                 self.ownership_log.view().map.shards().map(|(_, holding)| holding).collect();
             let other = |at: &usize| before.get(*at) != now.get(*at);
             // Either map may be empty, so cover the shards of both.

@@ -1,7 +1,7 @@
-//! Makes calls to this node's workers. A call returns the worker's response, or `Missed::NotOwner` if the
-//! shard has no worker on this node. `NotOwner` is also returned if the worker ended during the call. In that
-//! case, the worker may already have processed the request. The caller is responsible for retries and for
-//! contacting other nodes.
+//! Makes calls to this node's workers. A call returns the worker's response, or `CallFailure::NotOwner` if
+//! the shard has no worker on this node. `NotOwner` is also returned if the worker ended during the call. In
+//! that case, the worker may already have processed the request. The caller is responsible for retries and
+//! for contacting other nodes.
 
 use std::sync::Arc;
 
@@ -18,11 +18,11 @@ use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError};
 use holdfast_store::runtime::oneshot;
 
-use crate::services::local::{LocalShards, Unsent};
+use crate::services::local::{LocalShards, SendFailure};
 
 /// Why a call has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Missed {
+pub enum CallFailure {
     /// The owner rejected the request.
     Rejected(RequestError),
     /// The shard has no worker on this node, or the worker ended before responding. The caller should retry
@@ -31,7 +31,7 @@ pub enum Missed {
 }
 
 /// The result of a call.
-pub type Called<T> = BoxFuture<Result<T, Missed>>;
+pub type Called<T> = BoxFuture<Result<T, CallFailure>>;
 
 /// Makes calls to this node's workers.
 #[derive(Clone)]
@@ -108,7 +108,7 @@ impl LocalCalls {
             | Request::Overview
             | Request::PurgeSearch
             | Request::Continue { .. }
-            | Request::Reopen { .. } => Box::pin(std::future::ready(Err(Missed::NotOwner))),
+            | Request::Reopen { .. } => Box::pin(std::future::ready(Err(CallFailure::NotOwner))),
         }
     }
 
@@ -122,16 +122,16 @@ impl LocalCalls {
         (principal, session): (Principal, SessionId),
         request: ActRequest,
         (to, tag): (Arc<dyn ReplySink>, u64),
-    ) -> Result<(), Missed> {
+    ) -> Result<(), CallFailure> {
         let reply = Reply::Sink(PendingReply::new(to, tag));
         let (missed, unsent) =
             match self.local_shards.session(session, ToSession::Act(principal, request, reply)) {
                 Ok(()) => return Ok(()),
-                Err(Unsent::Full(unsent)) => {
+                Err(SendFailure::Full(unsent)) => {
                     holdfast_store::metrics::shed("shard_queue");
-                    (Missed::Rejected(busy()), unsent)
+                    (CallFailure::Rejected(busy()), unsent)
                 }
-                Err(Unsent::NotHere(unsent)) => (Missed::NotOwner, unsent),
+                Err(SendFailure::NotHere(unsent)) => (CallFailure::NotOwner, unsent),
             };
         if let ToSession::Act(_, _, Reply::Sink(waiter)) = unsent {
             waiter.forget();
@@ -172,22 +172,22 @@ impl LocalCalls {
     ) -> Called<Response> {
         let (reply, answer) = oneshot::channel();
         let sent = self.local_shards.matchmaker(make(reply)).map_err(|unsent| match unsent {
-            Unsent::Full(_) => Missed::Rejected(busy()),
-            Unsent::NotHere(_) => Missed::NotOwner,
+            SendFailure::Full(_) => CallFailure::Rejected(busy()),
+            SendFailure::NotHere(_) => CallFailure::NotOwner,
         });
         Box::pin(async move {
             sent?;
-            answer.await.map(wrap).map_err(|_| Missed::NotOwner)
+            answer.await.map(wrap).map_err(|_| CallFailure::NotOwner)
         })
     }
 
     /// Completes when the shard's worker has read all journals that the shard lists as active.
     fn recovered(&self, shard: u16) -> Called<Response> {
         let asked = self.local_shards.recovered(shard).map_err(|unsent| match unsent {
-            Unsent::Full(()) => Missed::Rejected(busy()),
-            Unsent::NotHere(()) => Missed::NotOwner,
+            SendFailure::Full(()) => CallFailure::Rejected(busy()),
+            SendFailure::NotHere(()) => CallFailure::NotOwner,
         });
-        Box::pin(async move { asked?.await.map(|()| Response::Yes).map_err(|_| Missed::NotOwner) })
+        Box::pin(async move { asked?.await.map(|()| Response::Yes).map_err(|_| CallFailure::NotOwner) })
     }
 
     fn session<T: Send + 'static, R: Send + 'static>(
@@ -212,22 +212,22 @@ impl LocalCalls {
 }
 
 fn answered<T: Send + 'static, R: Send + 'static, M>(
-    sent: Result<(), Unsent<M>>,
+    sent: Result<(), SendFailure<M>>,
     answer: oneshot::Receiver<Result<T, RequestError>>,
     wrap: fn(T) -> R,
 ) -> Called<R> {
     match sent {
         Ok(()) => Box::pin(async move {
             match answer.await {
-                Ok(result) => result.map(wrap).map_err(Missed::Rejected),
-                Err(_) => Err(Missed::NotOwner),
+                Ok(result) => result.map(wrap).map_err(CallFailure::Rejected),
+                Err(_) => Err(CallFailure::NotOwner),
             }
         }),
-        Err(Unsent::Full(_)) => {
+        Err(SendFailure::Full(_)) => {
             holdfast_store::metrics::shed("shard_queue");
-            Box::pin(std::future::ready(Err(Missed::Rejected(busy()))))
+            Box::pin(std::future::ready(Err(CallFailure::Rejected(busy()))))
         }
-        Err(Unsent::NotHere(_)) => Box::pin(std::future::ready(Err(Missed::NotOwner))),
+        Err(SendFailure::NotHere(_)) => Box::pin(std::future::ready(Err(CallFailure::NotOwner))),
     }
 }
 

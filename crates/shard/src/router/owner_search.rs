@@ -13,7 +13,7 @@ use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_shard_api::wire::{Answer, PeerError};
 use holdfast_store::runtime::Runtime;
 
-use crate::router::local_calls::{Called, LocalCalls, Missed};
+use crate::router::local_calls::{CallFailure, Called, LocalCalls};
 use crate::services::local::LocalShards;
 
 /// What calls and streams need to reach a shard's owner.
@@ -62,11 +62,11 @@ impl OwnerSearch {
         let within = Duration::from_millis(limits::REQUEST_WAIT);
         let answer = self.peers.call(node, Method::Call, request.encode(), within);
         Box::pin(async move {
-            let answer = answer.await.map_err(|_| Missed::NotOwner)?;
-            Answer::decode(&answer).map_err(|_| Missed::NotOwner)?.0.map_err(|why| match why {
-                PeerError::Rejected(error) => Missed::Rejected(error),
-                PeerError::Stale { seq } => Missed::Rejected(Rejection::Stale { known: seq }.into()),
-                PeerError::NotOwner { .. } => Missed::NotOwner,
+            let answer = answer.await.map_err(|_| CallFailure::NotOwner)?;
+            Answer::decode(&answer).map_err(|_| CallFailure::NotOwner)?.0.map_err(|why| match why {
+                PeerError::Rejected(error) => CallFailure::Rejected(error),
+                PeerError::Stale { seq } => CallFailure::Rejected(Rejection::Stale { known: seq }.into()),
+                PeerError::NotOwner { .. } => CallFailure::NotOwner,
             })
         })
     }
@@ -90,7 +90,7 @@ impl OwnerSearch {
                 Either::Left((Ok(result), _)) => return Ok(result),
                 // An owner with fewer events than the caller may have been evicted without knowing it yet.
                 Either::Left((
-                    Err(Missed::Rejected(RequestError::Rejected(Rejection::Stale { known }))),
+                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::Stale { known }))),
                     _,
                 )) => {
                     stale += 1;
@@ -99,8 +99,8 @@ impl OwnerSearch {
                     }
                     self.pause(shard, &owner, 0).await;
                 }
-                Either::Left((Err(Missed::Rejected(error)), _)) => return Err(error),
-                Either::Left((Err(Missed::NotOwner), _)) => {
+                Either::Left((Err(CallFailure::Rejected(error)), _)) => return Err(error),
+                Either::Left((Err(CallFailure::NotOwner), _)) => {
                     self.pause(shard, &owner, gone).await;
                     gone += 1;
                 }

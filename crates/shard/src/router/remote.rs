@@ -145,7 +145,7 @@ mod tests {
     use futures_util::stream::BoxStream;
     use holdfast_base::types::Time;
     use holdfast_base::types::routing::Availability;
-    use holdfast_shard_api::api::nodes::Lost;
+    use holdfast_shard_api::api::nodes::NoResponse;
     use holdfast_store::runtime::paused::Clock;
 
     use super::*;
@@ -154,7 +154,7 @@ mod tests {
     struct Delayed(Arc<Clock>, Arc<Mutex<Vec<u32>>>);
 
     impl Peers for Delayed {
-        fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
+        fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, NoResponse>> {
             let clock = self.0.clone();
             let arrived = self.1.clone();
             Box::pin(async move {
@@ -168,8 +168,8 @@ mod tests {
             })
         }
 
-        fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-            Err(Lost)
+        fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+            Err(NoResponse)
         }
     }
 

@@ -13,7 +13,7 @@ use holdfast_base::limits;
 use holdfast_base::types::Seq;
 use holdfast_conversation::session::rejection::Rejection;
 use holdfast_shard_api::api::messages::{ReplySink, ToSession};
-use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Timeout};
+use holdfast_shard_api::api::nodes::{Method, NoResponse, Owner, Timeout};
 use holdfast_shard_api::api::overview::SessionFilter;
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::{Request, Response};
@@ -29,7 +29,7 @@ use super::overviews::EncodedOverview;
 use super::owner_search::OwnerSearch;
 use super::{StreamFrame, StreamOpen};
 use crate::router::edge::{Denied, PeerRights};
-use crate::router::local_calls::{Called, Missed};
+use crate::router::local_calls::{CallFailure, Called};
 use crate::services::NodeServices;
 
 /// Serves the requests of other nodes.
@@ -73,13 +73,13 @@ impl PeerServer {
     }
 
     /// Handles one call from another node or an edge.
-    pub fn call(&self, from: &str, method: Method, body: Bytes) -> BoxFuture<Result<Bytes, Lost>> {
+    pub fn call(&self, from: &str, method: Method, body: Bytes) -> BoxFuture<Result<Bytes, NoResponse>> {
         let serve = self.clone();
         let from = Arc::<str>::from(from);
         Box::pin(async move {
             match method {
                 Method::Call => {
-                    let mut request = Request::decode(&body).map_err(|_| Lost)?;
+                    let mut request = Request::decode(&body).map_err(|_| NoResponse)?;
                     Ok(match serve.rights.request(&mut request, &serve.services.centers.current()) {
                         Ok(()) if matches!(request, Request::Overview) => serve.overview(&body),
                         Ok(()) => serve.answer(request).await.encode(),
@@ -89,13 +89,13 @@ impl PeerServer {
                 Method::Note => {
                     if let Err(denied) = serve.rights.note() {
                         serve.log_denied(&from, denied);
-                        return Err(Lost);
+                        return Err(NoResponse);
                     }
                     let now = serve.services.runtime.now();
-                    serve.note(PeerNote::decode_at(&body, now).map_err(|_| Lost)?).await;
+                    serve.note(PeerNote::decode_at(&body, now).map_err(|_| NoResponse)?).await;
                     Ok(Bytes::new())
                 }
-                Method::Up => serve.up(StreamFrame::decode(body).ok_or(Lost)?),
+                Method::Up => serve.up(StreamFrame::decode(body).ok_or(NoResponse)?),
             }
         })
     }
@@ -178,13 +178,13 @@ impl PeerServer {
         }
     }
 
-    fn why(&self, shard: u16, missed: Missed) -> PeerError {
+    fn why(&self, shard: u16, missed: CallFailure) -> PeerError {
         match missed {
-            Missed::Rejected(RequestError::Rejected(Rejection::Stale { known })) => {
+            CallFailure::Rejected(RequestError::Rejected(Rejection::Stale { known })) => {
                 PeerError::Stale { seq: known }
             }
-            Missed::Rejected(error) => PeerError::Rejected(error),
-            Missed::NotOwner => {
+            CallFailure::Rejected(error) => PeerError::Rejected(error),
+            CallFailure::NotOwner => {
                 let epoch = match self.search.owners.owner(shard) {
                     Owner::Here(epoch) | Owner::There(_, epoch) => Epoch(epoch),
                     Owner::Nobody => Epoch(0),
@@ -244,9 +244,9 @@ impl PeerServer {
         }
     }
 
-    fn up(&self, frame: StreamFrame) -> Result<Bytes, Lost> {
-        let stream = self.streams.lock().get(&frame.token).cloned().ok_or(Lost)?;
-        stream.try_send((frame.number, frame.up)).map_err(|_| Lost)?;
+    fn up(&self, frame: StreamFrame) -> Result<Bytes, NoResponse> {
+        let stream = self.streams.lock().get(&frame.token).cloned().ok_or(NoResponse)?;
+        stream.try_send((frame.number, frame.up)).map_err(|_| NoResponse)?;
         Ok(Bytes::new())
     }
 
@@ -317,13 +317,13 @@ struct StreamServer<'a> {
 }
 
 /// Signals that the stream must end.
-struct Over;
+struct StreamEnded;
 
 /// The reason why the loop in `StreamServer::serve` woke up.
 enum Turn {
     Up((u64, Bytes)),
     /// The worker responded to the attach request, which subscribes this stream to events.
-    Attached(Result<Seq, Missed>),
+    Attached(Result<Seq, CallFailure>),
     Delivery(Delivery),
     /// The worker ended without responding to a request.
     Lost,
@@ -385,7 +385,7 @@ impl StreamServer<'_> {
                 }
                 Turn::Delivery(delivery) => self.deliver(delivery).await,
                 Turn::Lost => self.forward_remaining(&mut inbox).await,
-                Turn::Over => Err(Over),
+                Turn::Over => Err(StreamEnded),
             };
         }
         if self.mailbox.overflowed() {
@@ -394,19 +394,19 @@ impl StreamServer<'_> {
     }
 
     /// Forwards the deliveries that an ended worker left in the inbox.
-    async fn forward_remaining(&self, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), Over> {
+    async fn forward_remaining(&self, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), StreamEnded> {
         while let Ok(delivery) = inbox.try_recv() {
             self.deliver(delivery).await?;
         }
-        Err(Over)
+        Err(StreamEnded)
     }
 
-    async fn deliver(&self, delivery: Delivery) -> Result<(), Over> {
+    async fn deliver(&self, delivery: Delivery) -> Result<(), StreamEnded> {
         self.send_down(&self.serve.rights.delivery(delivery).into()).await
     }
 
-    async fn send_down(&self, down: &FromOwner) -> Result<(), Over> {
-        self.down.send(down.encode()).await.map_err(|_| Over)
+    async fn send_down(&self, down: &FromOwner) -> Result<(), StreamEnded> {
+        self.down.send(down.encode()).await.map_err(|_| StreamEnded)
     }
 
     /// Processes incoming frames in the order of their numbers.
@@ -415,11 +415,11 @@ impl StreamServer<'_> {
         order: &mut FrameOrder,
         (place, up): (u64, Bytes),
         attaching: &mut Attaching,
-    ) -> Result<(), Over> {
+    ) -> Result<(), StreamEnded> {
         order.early.insert(place, up);
         while let Some(up) = order.early.remove(&order.next) {
             order.next += 1;
-            match ToOwner::decode(&up).map_err(|_| Over)? {
+            match ToOwner::decode(&up).map_err(|_| StreamEnded)? {
                 ToOwner::Attach { from } => {
                     // A mailbox has only one subscription, so finish the previous attach request first.
                     if let Some(before) = attaching.take() {
@@ -430,7 +430,7 @@ impl StreamServer<'_> {
                 up => self.take(up).await?,
             }
         }
-        if order.early.len() > limits::STREAM_FRAMES { Err(Over) } else { Ok(()) }
+        if order.early.len() > limits::STREAM_FRAMES { Err(StreamEnded) } else { Ok(()) }
     }
 
     /// Sends an attach request without waiting for the result. Attaching can be slow when many clients
@@ -447,7 +447,7 @@ impl StreamServer<'_> {
         }
     }
 
-    async fn take(&self, up: ToOwner) -> Result<(), Over> {
+    async fn take(&self, up: ToOwner) -> Result<(), StreamEnded> {
         match (up, &self.open) {
             (ToOwner::Submit { tag, request }, Open::Session { principal, session }) => {
                 if let Err(denied) = self.serve.rights.ask(principal, &request) {
@@ -458,26 +458,26 @@ impl StreamServer<'_> {
                 let to = (self.replies.clone() as Arc<dyn ReplySink>, tag);
                 match self.serve.search.local.submit((principal.clone(), *session), request, to) {
                     Ok(()) => Ok(()),
-                    Err(Missed::Rejected(error)) => {
+                    Err(CallFailure::Rejected(error)) => {
                         self.send_down(&FromOwner::Answer { tag, result: Err(PeerError::Rejected(error)) })
                             .await
                     }
-                    Err(Missed::NotOwner) => Err(Over),
+                    Err(CallFailure::NotOwner) => Err(StreamEnded),
                 }
             }
             (ToOwner::Submit { .. }, Open::Agent { .. }) | (ToOwner::Detach | ToOwner::Attach { .. }, _) => {
-                Err(Over)
+                Err(StreamEnded)
             }
         }
     }
 
-    async fn attached(&self, result: Result<Seq, Missed>) -> Result<(), Over> {
+    async fn attached(&self, result: Result<Seq, CallFailure>) -> Result<(), StreamEnded> {
         match result {
             Ok(seq) => self.send_down(&FromOwner::Attached(seq)).await,
-            Err(Missed::Rejected(error)) => {
+            Err(CallFailure::Rejected(error)) => {
                 self.send_down(&FromOwner::Rejected(PeerError::Rejected(error))).await
             }
-            Err(Missed::NotOwner) => Err(Over),
+            Err(CallFailure::NotOwner) => Err(StreamEnded),
         }
     }
 }

@@ -14,10 +14,10 @@ use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError, SessionRouter};
 use holdfast_store::runtime::Runtime;
 
-use crate::router::local_calls::{Called, LocalCalls, Missed};
+use crate::router::local_calls::{CallFailure, Called, LocalCalls};
 use crate::router::staff::{NodeRouter, Sender};
 use crate::services::NodeServices;
-use crate::services::local::Unsent;
+use crate::services::local::SendFailure;
 
 /// The router of this node.
 pub struct SingleNodeRouter {
@@ -47,9 +47,9 @@ fn answer<T: Send + 'static>(
     Box::pin(async move {
         match select(called, deadline).await {
             Either::Left((Ok(result), _)) => Ok(result),
-            Either::Left((Err(Missed::Rejected(error)), _)) => Err(error),
+            Either::Left((Err(CallFailure::Rejected(error)), _)) => Err(error),
             // The worker ended or timed out, but may have processed the request.
-            Either::Left((Err(Missed::NotOwner), _)) | Either::Right(_) => Err(RequestError::Unknown),
+            Either::Left((Err(CallFailure::NotOwner), _)) | Either::Right(_) => Err(RequestError::Unknown),
         }
     })
 }
@@ -88,12 +88,12 @@ impl SessionRouter for SingleNodeRouter {
         let request = ToSession::Act(principal, request, Reply::Mail(mailbox, tag));
         match self.services.local_shards.session(session, request) {
             Ok(()) => {}
-            Err(Unsent::Full(ToSession::Act(_, _, reply))) => {
+            Err(SendFailure::Full(ToSession::Act(_, _, reply))) => {
                 holdfast_store::metrics::shed("shard_queue");
                 reply.give(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
             }
-            Err(Unsent::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),
-            // An `Unsent` error returns the original message, which is always `ToSession::Act` here.
+            Err(SendFailure::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),
+            // An `SendFailure` error returns the original message, which is always `ToSession::Act` here.
             Err(_) => unreachable!("the message that was sent comes back"),
         }
     }

@@ -13,7 +13,7 @@ use holdfast_shard_api::api::background::import::ToImporter;
 use holdfast_shard_api::api::contacts::{DirectoryError, ToDirectory, identification};
 use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::messages::{
-    ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession,
+    ErasureOrder, PublishedQuery, ToAgent, ToMatchmaker, ToSession, WorkerMessage,
 };
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, RequestError, place};
@@ -25,7 +25,7 @@ use parking_lot::RwLock;
 /// matchmaker runs on this node.
 #[derive(Clone)]
 pub struct LocalShards {
-    shards: Arc<[RwLock<Option<mpsc::Sender<Msg>>>]>,
+    shards: Arc<[RwLock<Option<mpsc::Sender<WorkerMessage>>>]>,
     matchmaker: Arc<RwLock<Option<mpsc::Sender<ToMatchmaker>>>>,
     directory: Arc<RwLock<Option<mpsc::Sender<ToDirectory>>>>,
     remote: Arc<dyn RemoteShards>,
@@ -75,7 +75,7 @@ impl RemoteShards for NoRemoteShards {
 
 /// Why a message was not sent. Each variant returns the message to the sender.
 #[derive(Debug)]
-pub enum Unsent<T> {
+pub enum SendFailure<T> {
     /// The worker's queue is full.
     Full(T),
     /// The shard has no worker on this node.
@@ -113,7 +113,7 @@ impl LocalShards {
     /// Registers a worker for the shard, and returns the worker's inbox. Any previous worker receives no more
     /// messages.
     #[must_use]
-    pub fn enter(&self, shard: u16) -> mpsc::Receiver<Msg> {
+    pub fn enter(&self, shard: u16) -> mpsc::Receiver<WorkerMessage> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
         *self.shards[usize::from(shard)].write() = Some(to);
         self.started.send_modify(|started| *started += 1);
@@ -122,7 +122,7 @@ impl LocalShards {
 
     /// Unregisters the shard's worker, and returns the worker's sender so that the caller can stop the
     /// worker.
-    pub fn leave(&self, shard: u16) -> Option<mpsc::Sender<Msg>> {
+    pub fn leave(&self, shard: u16) -> Option<mpsc::Sender<WorkerMessage>> {
         self.shards[usize::from(shard)].write().take()
     }
 
@@ -130,28 +130,28 @@ impl LocalShards {
     ///
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node.
-    pub fn recovered(&self, shard: u16) -> Result<oneshot::Receiver<()>, Unsent<()>> {
+    pub fn recovered(&self, shard: u16) -> Result<oneshot::Receiver<()>, SendFailure<()>> {
         let (reply, recovered) = oneshot::channel();
-        self.send(shard, Msg::Recovered(reply)).map_err(|unsent| unsent.map(drop))?;
+        self.send(shard, WorkerMessage::Recovered(reply)).map_err(|unsent| unsent.map(drop))?;
         Ok(recovered)
     }
 
     /// Asks a worker of this node which rows of a journal are published.
-    pub fn published(&self, query: PublishedQuery) -> Result<(), Unsent<()>> {
+    pub fn published(&self, query: PublishedQuery) -> Result<(), SendFailure<()>> {
         let shard = place::shard_of_journal(&query.journal, self.count());
-        self.send(shard, Msg::Published(query)).map_err(|unsent| unsent.map(drop))
+        self.send(shard, WorkerMessage::Published(query)).map_err(|unsent| unsent.map(drop))
     }
 
     /// Asks a worker of this node to store a part of an imported record.
-    pub fn import(&self, message: ToImporter) -> Result<(), Unsent<()>> {
+    pub fn import(&self, message: ToImporter) -> Result<(), SendFailure<()>> {
         let shard = place::shard_of_journal(&message.request.journal, self.count());
-        self.send(shard, Msg::Import(Box::new(message))).map_err(|unsent| unsent.map(drop))
+        self.send(shard, WorkerMessage::Import(Box::new(message))).map_err(|unsent| unsent.map(drop))
     }
 
     /// Asks a worker of this node to erase a journal.
-    pub fn erase(&self, order: ErasureOrder) -> Result<(), Unsent<()>> {
+    pub fn erase(&self, order: ErasureOrder) -> Result<(), SendFailure<()>> {
         let shard = place::shard_of_journal(&order.request.journal, self.count());
-        self.send(shard, Msg::Erase(Box::new(order))).map_err(|unsent| unsent.map(drop))
+        self.send(shard, WorkerMessage::Erase(Box::new(order))).map_err(|unsent| unsent.map(drop))
     }
 
     /// Asks a worker of this node to end its epoch. If the worker's queue is full, waits until the queue has
@@ -161,7 +161,7 @@ impl LocalShards {
         Box::pin(async move {
             if let Some(worker) = worker {
                 // A failed send is harmless: if the worker has ended, its epoch has ended too.
-                let _ = worker.send(Msg::RenewEpoch).await;
+                let _ = worker.send(WorkerMessage::RenewEpoch).await;
             }
         })
     }
@@ -177,10 +177,10 @@ impl LocalShards {
 
     /// Sends a request to this node's contact directory. Fails if the directory's queue is full or the
     /// directory is not on this node. The error contains the request.
-    pub fn directory(&self, request: ToDirectory) -> Result<(), Unsent<Box<ContactRequest>>> {
+    pub fn directory(&self, request: ToDirectory) -> Result<(), SendFailure<Box<ContactRequest>>> {
         let sent = match &*self.directory.read() {
             Some(directory) => directory.try_send(request).map_err(unsent),
-            None => Err(Unsent::NotHere(request)),
+            None => Err(SendFailure::NotHere(request)),
         };
         sent.map_err(|unsent| unsent.map(|returned| Box::new(returned.request)))
     }
@@ -192,11 +192,11 @@ impl LocalShards {
         let request = ToDirectory { request: ContactRequest::Identify(request), reply };
         let outcome: BoxFuture<Result<Outcome, RequestError>> = match self.directory(request) {
             Ok(()) => Box::pin(async move { answer.await.unwrap_or(Err(RequestError::Unknown)) }),
-            Err(Unsent::Full(_)) => {
+            Err(SendFailure::Full(_)) => {
                 holdfast_store::metrics::shed("shard_queue");
                 Box::pin(std::future::ready(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })))
             }
-            Err(Unsent::NotHere(request)) => {
+            Err(SendFailure::NotHere(request)) => {
                 let response = self.remote.call(Request::Contact(request));
                 Box::pin(async move { response.await?.into_contact() })
             }
@@ -222,11 +222,11 @@ impl LocalShards {
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node. The error contains the message.
     #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
-    pub fn session(&self, id: SessionId, what: ToSession) -> Result<(), Unsent<ToSession>> {
+    pub fn session(&self, id: SessionId, what: ToSession) -> Result<(), SendFailure<ToSession>> {
         let shard = place::shard_of_session(id, self.count());
-        self.send(shard, Msg::Session(id, what)).map_err(|unsent| {
+        self.send(shard, WorkerMessage::Session(id, what)).map_err(|unsent| {
             unsent.map(|msg| match msg {
-                Msg::Session(_, what) => what,
+                WorkerMessage::Session(_, what) => what,
                 _ => unreachable!("the message that was sent comes back"),
             })
         })
@@ -237,11 +237,11 @@ impl LocalShards {
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node. The error contains the message.
     #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
-    pub fn agent(&self, id: &AgentId, what: ToAgent) -> Result<(), Unsent<ToAgent>> {
+    pub fn agent(&self, id: &AgentId, what: ToAgent) -> Result<(), SendFailure<ToAgent>> {
         let shard = place::shard_of_agent(id, self.count());
-        self.send(shard, Msg::Agent(id.clone(), what)).map_err(|unsent| {
+        self.send(shard, WorkerMessage::Agent(id.clone(), what)).map_err(|unsent| {
             unsent.map(|msg| match msg {
-                Msg::Agent(_, what) => what,
+                WorkerMessage::Agent(_, what) => what,
                 _ => unreachable!("the message that was sent comes back"),
             })
         })
@@ -258,8 +258,8 @@ impl LocalShards {
         let (reply, receipt) = oneshot::channel();
         match self.session(session, ToSession::Act(principal.clone(), request.clone(), Reply::Once(reply))) {
             Ok(()) => Box::pin(async move { receipt.await.unwrap_or(Err(RequestError::Unknown)) }),
-            Err(Unsent::Full(_)) => Box::pin(std::future::ready(Err(RequestError::Unknown))),
-            Err(Unsent::NotHere(_)) => {
+            Err(SendFailure::Full(_)) => Box::pin(std::future::ready(Err(RequestError::Unknown))),
+            Err(SendFailure::NotHere(_)) => {
                 let response = self.remote.call(Request::Change { session, principal, request });
                 Box::pin(async move { response.await?.into_receipt() })
             }
@@ -268,7 +268,7 @@ impl LocalShards {
 
     /// Sends a message to a session on any node.
     pub fn notify_session(&self, id: SessionId, what: ToSession) {
-        if let Err(Unsent::NotHere(what)) = self.session(id, what) {
+        if let Err(SendFailure::NotHere(what)) = self.session(id, what) {
             self.remote.session(id, what);
         }
     }
@@ -286,7 +286,7 @@ impl LocalShards {
     /// Sends estimates to a worker of this node. The estimates are dropped if the worker is absent or its
     /// queue is full.
     pub fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
-        let _ = self.send(shard, Msg::Estimates(estimates));
+        let _ = self.send(shard, WorkerMessage::Estimates(estimates));
     }
 
     /// Sends a message to an agent's journal on any node. Returns false if the message was definitely not
@@ -294,8 +294,8 @@ impl LocalShards {
     pub fn notify_agent(&self, id: &AgentId, what: ToAgent) -> bool {
         match self.agent(id, what) {
             Ok(()) => true,
-            Err(Unsent::Full(_)) => false,
-            Err(Unsent::NotHere(what)) => {
+            Err(SendFailure::Full(_)) => false,
+            Err(SendFailure::NotHere(what)) => {
                 self.remote.agent(id, what);
                 true
             }
@@ -308,8 +308,8 @@ impl LocalShards {
     pub fn notify_matchmaker(&self, what: ToMatchmaker) -> bool {
         match self.matchmaker(what) {
             Ok(()) => true,
-            Err(Unsent::Full(_)) => false,
-            Err(Unsent::NotHere(what)) => self.remote.matchmaker(what),
+            Err(SendFailure::Full(_)) => false,
+            Err(SendFailure::NotHere(what)) => self.remote.matchmaker(what),
         }
     }
 
@@ -317,10 +317,10 @@ impl LocalShards {
     ///
     /// # Errors
     /// The matchmaker's queue is full, or the matchmaker is not on this node. The error contains the message.
-    pub fn matchmaker(&self, what: ToMatchmaker) -> Result<(), Unsent<ToMatchmaker>> {
+    pub fn matchmaker(&self, what: ToMatchmaker) -> Result<(), SendFailure<ToMatchmaker>> {
         match &*self.matchmaker.read() {
             Some(matchmaker) => matchmaker.try_send(what).map_err(unsent),
-            None => Err(Unsent::NotHere(what)),
+            None => Err(SendFailure::NotHere(what)),
         }
     }
 
@@ -341,7 +341,7 @@ impl LocalShards {
         self.matchmaker_moves.fetch_add(with_matchmaker.into(), Relaxed);
         for shard in self.shards.iter() {
             if let Some(worker) = &*shard.read() {
-                let _ = worker.try_send(Msg::OwnersChanged);
+                let _ = worker.try_send(WorkerMessage::OwnersChanged);
             }
         }
         let _ = self.matchmaker(ToMatchmaker::OwnersChanged);
@@ -354,28 +354,28 @@ impl LocalShards {
     }
 
     #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
-    fn send(&self, shard: u16, msg: Msg) -> Result<(), Unsent<Msg>> {
+    fn send(&self, shard: u16, msg: WorkerMessage) -> Result<(), SendFailure<WorkerMessage>> {
         match &*self.shards[usize::from(shard)].read() {
             Some(worker) => worker.try_send(msg).map_err(unsent),
-            None => Err(Unsent::NotHere(msg)),
+            None => Err(SendFailure::NotHere(msg)),
         }
     }
 }
 
-impl<T> Unsent<T> {
-    fn map<U>(self, make: impl FnOnce(T) -> U) -> Unsent<U> {
+impl<T> SendFailure<T> {
+    fn map<U>(self, make: impl FnOnce(T) -> U) -> SendFailure<U> {
         match self {
-            Self::Full(what) => Unsent::Full(make(what)),
-            Self::NotHere(what) => Unsent::NotHere(make(what)),
+            Self::Full(what) => SendFailure::Full(make(what)),
+            Self::NotHere(what) => SendFailure::NotHere(make(what)),
         }
     }
 }
 
 /// Converts a send error. A worker that has ended counts as absent, even while its sender is still
 /// registered.
-fn unsent<T>(error: mpsc::error::TrySendError<T>) -> Unsent<T> {
+fn unsent<T>(error: mpsc::error::TrySendError<T>) -> SendFailure<T> {
     match error {
-        mpsc::error::TrySendError::Full(what) => Unsent::Full(what),
-        mpsc::error::TrySendError::Closed(what) => Unsent::NotHere(what),
+        mpsc::error::TrySendError::Full(what) => SendFailure::Full(what),
+        mpsc::error::TrySendError::Closed(what) => SendFailure::NotHere(what),
     }
 }

@@ -182,7 +182,7 @@ impl RecoveryQueue {
         if is_quick || !self.is_asked() || self.width.lock().is_large {
             return release();
         }
-        let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_REST));
+        let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_PAUSE_MAX));
         let rested = self.runtime.sleep(rest);
         self.runtime.spawn(Box::pin(async move {
             rested.await;

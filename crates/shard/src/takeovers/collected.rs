@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::Time;
-use holdfast_ownership::{Epoch, Holding, Incarnation, Map, Shard, State};
+use holdfast_ownership::{Epoch, Incarnation, Map, Shard, ShardOwnership, State};
 
-use super::takeover::{Phases, SeenTakeover, What};
+use super::takeover::{Phases, SeenTakeover, TakeoverKind};
 
 /// A point in time, by the wall clock and by the monotonic clock.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Now {
+pub(super) struct ClockReading {
     pub time: Time,
     pub ticks: Duration,
 }
@@ -44,13 +44,13 @@ enum Stage {
 pub(super) struct Takeovers {
     entries: VecDeque<Open>,
     /// Incarnations that this node suspects, and that the map still shows as active.
-    found: BTreeMap<Incarnation, Now>,
+    found: BTreeMap<Incarnation, ClockReading>,
     before: Option<Arc<Map>>,
 }
 
 impl Takeovers {
     /// Records when this node first suspected an incarnation.
-    pub(super) fn found(&mut self, incarnation: Incarnation, now: Now) {
+    pub(super) fn found(&mut self, incarnation: Incarnation, now: ClockReading) {
         if self.found.len() < limits::CHRONICLE {
             self.found.entry(incarnation).or_insert(now);
         }
@@ -62,7 +62,7 @@ impl Takeovers {
     }
 
     /// Records the changes since the previous map. `me` is this node's incarnation.
-    pub(super) fn saw(&mut self, map: &Arc<Map>, me: Option<Incarnation>, now: Now) {
+    pub(super) fn saw(&mut self, map: &Arc<Map>, me: Option<Incarnation>, now: ClockReading) {
         let Some(before) = self.before.replace(map.clone()) else { return };
         if Arc::ptr_eq(&before, map) {
             return;
@@ -81,11 +81,11 @@ impl Takeovers {
         }
     }
 
-    fn takeover(&mut self, incarnation: Incarnation, before: &Map, map: &Map, now: Now) {
+    fn takeover(&mut self, incarnation: Incarnation, before: &Map, map: &Map, now: ClockReading) {
         let began = self.found.remove(&incarnation);
         let found_here = began.is_some();
         let began = began.unwrap_or(now);
-        let mut entry = entry(What::Takeover, (before, incarnation), began.time);
+        let mut entry = entry(TakeoverKind::Takeover, (before, incarnation), began.time);
         entry.found_here = found_here;
         entry.why = map.incarnations().get(&incarnation).and_then(|info| info.ended);
         entry.phases.deposed = Some(now.ticks.saturating_sub(began.ticks));
@@ -96,18 +96,18 @@ impl Takeovers {
     fn moved(
         &mut self,
         shard: Shard,
-        former: Holding,
-        holding: Holding,
+        former: ShardOwnership,
+        holding: ShardOwnership,
         before: &Map,
         me: Option<Incarnation>,
-        now: Now,
+        now: ClockReading,
     ) {
         for open in &mut self.entries {
             open.gained.remove(&shard);
         }
         let Some(loser) = former.owner.filter(|owner| Some(*owner) != holding.owner) else { return };
         let comes = me.is_some() && holding.owner == me;
-        let lost = |open: &Open| open.entry.incarnation == loser && open.entry.what == What::Takeover;
+        let lost = |open: &Open| open.entry.incarnation == loser && open.entry.what == TakeoverKind::Takeover;
         let at = match self.entries.iter().rposition(lost) {
             Some(at) => at,
             None if comes => self.hand_over(before, loser, now),
@@ -121,15 +121,15 @@ impl Takeovers {
     }
 
     /// Returns the index of the ongoing handover from `giver`, creating an entry if needed.
-    fn hand_over(&mut self, before: &Map, giver: Incarnation, now: Now) -> usize {
+    fn hand_over(&mut self, before: &Map, giver: Incarnation, now: ClockReading) -> usize {
         let goes_on = |open: &Open| {
-            let same = open.entry.incarnation == giver && open.entry.what == What::HandOver;
+            let same = open.entry.incarnation == giver && open.entry.what == TakeoverKind::HandOver;
             same && !open.is_logged && !open.is_quiet(now.ticks)
         };
         if let Some(at) = self.entries.iter().rposition(goes_on) {
             return at;
         }
-        let entry = entry(What::HandOver, (before, giver), now.time);
+        let entry = entry(TakeoverKind::HandOver, (before, giver), now.time);
         self.begin(entry, now.ticks, now.ticks);
         self.entries.len() - 1
     }
@@ -142,14 +142,14 @@ impl Takeovers {
     }
 
     /// Records that the fences that a gained shard waited for are stored, and that its worker is starting.
-    pub(super) fn fenced(&mut self, shard: Shard, epoch: Epoch, now: Now) {
+    pub(super) fn fenced(&mut self, shard: Shard, epoch: Epoch, now: ClockReading) {
         if let Some(open) = self.of(shard, epoch) {
             open.reach(shard, Stage::Fenced, now.ticks);
         }
     }
 
     /// The active list of a gained shard was read.
-    pub(super) fn read(&mut self, (shard, epoch): (Shard, Epoch), sessions: usize, now: Now) {
+    pub(super) fn read(&mut self, (shard, epoch): (Shard, Epoch), sessions: usize, now: ClockReading) {
         if let Some(open) = self.of(shard, epoch) {
             open.entry.sessions += sessions;
             open.reach(shard, Stage::Read, now.ticks);
@@ -157,7 +157,7 @@ impl Takeovers {
     }
 
     /// Records the first acknowledged change in a gained shard's new epoch.
-    pub(super) fn acknowledged(&mut self, shard: Shard, epoch: Epoch, now: Now) {
+    pub(super) fn acknowledged(&mut self, shard: Shard, epoch: Epoch, now: ClockReading) {
         if let Some(open) = self.of(shard, epoch) {
             let since = now.ticks.saturating_sub(open.began);
             open.entry.phases.acknowledged.get_or_insert(since);
@@ -170,7 +170,7 @@ impl Takeovers {
     }
 
     /// Returns the entries that are complete or have timed out, each only once.
-    pub(super) fn settled(&mut self, now: Now) -> Vec<SeenTakeover> {
+    pub(super) fn settled(&mut self, now: ClockReading) -> Vec<SeenTakeover> {
         let due = self.entries.iter_mut().filter(|open| !open.is_logged && open.is_settled(now.ticks));
         due.map(|open| {
             open.is_logged = true;
@@ -200,7 +200,7 @@ impl Open {
         let all = self.gained.values().map(|(_, stage)| *stage).min();
         let since = now.saturating_sub(self.began);
         // A handover needs no fence, so only a takeover has this phase.
-        if all >= Some(Stage::Fenced) && self.entry.what == What::Takeover {
+        if all >= Some(Stage::Fenced) && self.entry.what == TakeoverKind::Takeover {
             self.entry.phases.fenced.get_or_insert(since);
         }
         if all >= Some(Stage::Read) {
@@ -220,15 +220,15 @@ impl Open {
             return true;
         }
         match self.entry.what {
-            What::Takeover => {
+            TakeoverKind::Takeover => {
                 self.entry.gained == 0 || (phases.read.is_some() && phases.acknowledged.is_some())
             }
-            What::HandOver => self.is_quiet(now) && phases.acknowledged.is_some(),
+            TakeoverKind::HandOver => self.is_quiet(now) && phases.acknowledged.is_some(),
         }
     }
 }
 
-fn entry(what: What, (before, incarnation): (&Map, Incarnation), at: Time) -> SeenTakeover {
+fn entry(what: TakeoverKind, (before, incarnation): (&Map, Incarnation), at: Time) -> SeenTakeover {
     let node = before.incarnations().get(&incarnation).map(|info| info.node.clone());
     SeenTakeover {
         what,

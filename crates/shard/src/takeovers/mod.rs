@@ -12,8 +12,8 @@ use std::time::Duration;
 use holdfast_ownership::{Epoch, Incarnation, Map, Reason, Shard};
 use parking_lot::Mutex;
 
-use self::collected::{Now, Takeovers};
-pub use self::takeover::{Phases, SeenTakeover, What};
+use self::collected::{ClockReading, Takeovers};
+pub use self::takeover::{Phases, SeenTakeover, TakeoverKind};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::journal;
 
@@ -78,8 +78,8 @@ impl TakeoverLog {
         settled.iter().for_each(tell);
     }
 
-    fn now(&self) -> Now {
-        Now { time: self.runtime.now(), ticks: Duration::from_nanos(self.runtime.monotonic()) }
+    fn now(&self) -> ClockReading {
+        ClockReading { time: self.runtime.now(), ticks: Duration::from_nanos(self.runtime.monotonic()) }
     }
 }
 
@@ -94,7 +94,7 @@ fn tell(entry: &SeenTakeover) {
     let gained = entry.gained;
     let sessions = entry.sessions;
     match entry.what {
-        What::Takeover => {
+        TakeoverKind::Takeover => {
             // A drill's failovers must not spend the error budget.
             let is_drill =
                 entry.at.0 / 1_000 < holdfast_store::metrics::cluster().drill_end.get().unsigned_abs();
@@ -120,7 +120,7 @@ fn tell(entry: &SeenTakeover) {
                 "a node was deposed and its shards were taken over",
             );
         }
-        What::HandOver => {
+        TakeoverKind::HandOver => {
             if let Some(since) = acknowledged {
                 holdfast_store::metrics::takeover("handed_over", since.as_secs_f64());
             }

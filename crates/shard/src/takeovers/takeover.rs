@@ -7,7 +7,7 @@ use holdfast_ownership::{Incarnation, NodeName, Reason};
 
 /// The kind of ownership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum TakeoverKind {
     /// An incarnation was evicted, and other nodes took over.
     Takeover,
     /// A running owner released shards to this node.
@@ -18,7 +18,7 @@ pub enum What {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenTakeover {
     /// Takeover or handover.
-    pub what: What,
+    pub what: TakeoverKind,
     /// The node that lost the shards.
     pub node: NodeName,
     /// The incarnation that lost the shards.

@@ -6,7 +6,7 @@ use holdfast_ownership::{
     Addresses, Answer, Command, Epoch, Incarnation, Join, Map, Nonce, Reason, Shard, apply,
 };
 
-use super::collected::{Now, Takeovers};
+use super::collected::{ClockReading, Takeovers};
 use super::*;
 
 const SHARDS: u16 = 6;
@@ -64,8 +64,8 @@ impl World {
     }
 }
 
-fn at(millis: u64) -> Now {
-    Now { time: Time(1_000_000 + millis), ticks: Duration::from_millis(millis) }
+fn at(millis: u64) -> ClockReading {
+    ClockReading { time: Time(1_000_000 + millis), ticks: Duration::from_millis(millis) }
 }
 
 fn millis(phase: Option<Duration>) -> Option<u128> {
@@ -95,7 +95,7 @@ fn a_takeover_has_all_its_phases() {
 
     let logged = book.settled(at(171));
     let [entry] = &logged[..] else { panic!("{logged:?}") };
-    assert_eq!((entry.what, entry.node.0.as_str(), entry.incarnation), (What::Takeover, "c", c));
+    assert_eq!((entry.what, entry.node.0.as_str(), entry.incarnation), (TakeoverKind::Takeover, "c", c));
     assert_eq!((entry.why, entry.found_here), (Some(Reason::PortRefuses), true));
     assert_eq!((entry.shards, entry.gained, entry.sessions), (2, 1, 7));
     assert_eq!(entry.at, at(100).time);
@@ -178,7 +178,7 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
     see(&mut book, &world, a, 20);
     let entries = book.entries();
     assert_eq!(entries.len(), 1, "{entries:?}");
-    assert_eq!((entries[0].what, entries[0].incarnation, entries[0].gained), (What::HandOver, b, 2));
+    assert_eq!((entries[0].what, entries[0].incarnation, entries[0].gained), (TakeoverKind::HandOver, b, 2));
     assert_eq!(entries[0].phases.read, None, "the second shard is not read");
     book.acknowledged(shard, epoch, at(30));
     assert!(book.settled(at(40)).is_empty(), "another shard may come");

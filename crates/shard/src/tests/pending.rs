@@ -8,7 +8,7 @@ use futures_util::stream::BoxStream;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Owners, Peers};
+use holdfast_shard_api::api::nodes::{Method, NoResponse, Owner, Owners, Peers};
 use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, RequestError, SessionRouter as _};
 
 use super::harness::{Clock, customer, live, session};
@@ -33,12 +33,12 @@ impl Owners for Alone {
 }
 
 impl Peers for Alone {
-    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
-        Box::pin(std::future::ready(Err(Lost)))
+    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> BoxFuture<Result<Bytes, NoResponse>> {
+        Box::pin(std::future::ready(Err(NoResponse)))
     }
 
-    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-        Err(Lost)
+    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        Err(NoResponse)
     }
 }
 

@@ -9,7 +9,7 @@ use futures_util::future::join_all;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_conversation::session::event::Event;
 use holdfast_shard_api::api::{Delivery, Mailbox};
-use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
+use holdfast_store::store::rows::embedded::disk::{Disk, SeededRng};
 
 use super::harness::{Clock, Node, auditor, customer, live, session};
 
@@ -123,7 +123,7 @@ async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Resu
 }
 
 fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> {
-    let mut dice = Dice::new(seed);
+    let mut rng = SeededRng::new(seed);
     let disk = Disk::new();
     let clock = Clock::new();
     let known = RefCell::new(Known::default());
@@ -131,10 +131,10 @@ fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> 
     disk.kill();
     break_it(&disk);
     for cut in 0..cuts {
-        let accesses = 40 + dice.below(400);
+        let accesses = 40 + rng.below(400);
         let at = |e| format!("seed {seed}, cut {cut}: {e}");
         live(until_the_cut(&disk, &clock, &known, accesses)).map_err(at)?;
-        disk.cut(&mut dice);
+        disk.cut(&mut rng);
         live(verify(&disk, &clock, &known)).map_err(at)?;
         disk.kill();
     }

@@ -10,7 +10,7 @@ use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{AfterLeave, Event};
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::Summary;
-use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
+use holdfast_store::store::rows::embedded::disk::{Disk, SeededRng};
 
 use super::harness::{Clock, Node, auditor, customer, live, session, staff};
 
@@ -23,7 +23,7 @@ type Seen = BTreeMap<SessionId, (Vec<Arc<Event>>, Summary)>;
 fn delivered_events_are_unchanged_after_any_restart() {
     let mut same = 0;
     for seed in 0..12 {
-        let mut dice = Dice::new(seed);
+        let mut rng = SeededRng::new(seed);
         let disk = Disk::new();
         let clock = Clock::new();
         let mut seen = Seen::new();
@@ -32,25 +32,25 @@ fn delivered_events_are_unchanged_after_any_restart() {
                 let node = Node::start(&disk, &clock).await.unwrap();
                 let found = snapshot(&node).await;
                 same += compare(&seen, &found, &format!("seed {seed}, round {round}"));
-                for _ in 0..dice.below(60) {
-                    act(&node, &mut dice).await;
+                for _ in 0..rng.below(60) {
+                    act(&node, &mut rng).await;
                 }
                 snapshot(&node).await
             });
             disk.kill();
-            clock.advance(dice.below(3) * 20_000);
+            clock.advance(rng.below(3) * 20_000);
         }
     }
     assert!(same > 100, "only {same} sessions had the same summary after a restart");
 }
 
 /// Sends one random input. The node may reject the input, but must respond.
-async fn act(node: &Node, dice: &mut Dice) {
-    let id = session(dice.below(SESSIONS));
-    let agent = AGENTS[dice.index(3)];
-    let name = format!("m{}", dice.below(40));
+async fn act(node: &Node, rng: &mut SeededRng) {
+    let id = session(rng.below(SESSIONS));
+    let agent = AGENTS[rng.index(3)];
+    let name = format!("m{}", rng.below(40));
     let text = || format!("text {name}");
-    let _ = match dice.below(14) {
+    let _ = match rng.below(14) {
         0..=1 => node.create(id).await,
         2..=4 => node.say(&customer(), id, (&name, None, &text())).await,
         5..=6 => node.say(&staff(agent), id, (&name, None, &text())).await,
@@ -61,17 +61,17 @@ async fn act(node: &Node, dice: &mut Dice) {
             node.ask(&staff(agent), id, (&name, None, act)).await
         }
         10 => {
-            let act = if dice.one_in(2) {
+            let act = if rng.one_in(2) {
                 AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] }
             } else {
-                AgentAct::State { ready: dice.one_in(2), reason: None }
+                AgentAct::State { ready: rng.one_in(2), reason: None }
             };
             node.router.ask_agent(AgentId(agent.into()), MessageId(name), act).await
         }
         11 => match node.agent(agent).await.held.iter().next() {
             Some((reservation, held)) => {
                 let reservation = *reservation;
-                let act = match dice.below(3) {
+                let act = match rng.below(3) {
                     0 => Act::Accept { reservation },
                     1 => Act::Decline { reservation },
                     _ => Act::Conclude { disposition: Some("done".into()), note: None },
@@ -80,13 +80,13 @@ async fn act(node: &Node, dice: &mut Dice) {
             }
             None => return,
         },
-        12 if dice.one_in(2) => {
+        12 if rng.one_in(2) => {
             let act =
                 Act::Data { set: BTreeMap::from([("customer.k".into(), name.clone())]), remove: Vec::new() };
             node.ask(&customer(), id, (&name, None, act)).await
         }
         12 => node.ask(&staff(agent), id, (&name, None, Act::Leave { then: AfterLeave::Keep })).await,
-        _ if dice.one_in(3) => node.ask(&customer(), id, (&name, None, Act::Close)).await,
+        _ if rng.one_in(3) => node.ask(&customer(), id, (&name, None, Act::Close)).await,
         _ => return,
     };
 }

@@ -44,7 +44,7 @@ use holdfast_config::center::Center;
 use holdfast_conversation::session::OutboundId;
 use holdfast_conversation::session::event::{CallOutcome, Event, Identified};
 use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messages::{Msg, ToMatchmaker, ToSession};
+use holdfast_shard_api::api::messages::{ToMatchmaker, ToSession, WorkerMessage};
 use holdfast_shard_api::api::outbound::Answer;
 use holdfast_shard_api::history::reading::Opened;
 use holdfast_store::runtime::{SteadyClock, mpsc, oneshot};
@@ -179,7 +179,7 @@ pub struct Worker {
     clock_offset: i64,
     /// The configuration that has been applied to all open journals.
     center: Arc<Center>,
-    inbox: mpsc::Receiver<Msg>,
+    inbox: mpsc::Receiver<WorkerMessage>,
 
     waits: FuturesUnordered<BoxFuture<Completion>>,
     timers: BTreeSet<(Time, Key)>,
@@ -215,7 +215,7 @@ pub struct Worker {
     wakeups_deleted: usize,
     /// Wake-ups that fired and are not deleted yet, by journal.
     wakeups: BTreeMap<Key, Vec<Time>>,
-    woken: dormant::Woken,
+    woken: dormant::WokenJournals,
     absences: BTreeMap<Key, dormant::Absence>,
     /// The value of `matchmaker_moves()` when this worker last resent its effects.
     matchmaker_moves: u64,
@@ -234,7 +234,7 @@ pub struct Worker {
 
 /// The work for one iteration of the loop.
 enum Work {
-    Msgs(Vec<Msg>),
+    Msgs(Vec<WorkerMessage>),
     Completions(Vec<Completion>),
     Clock,
     Closed,
@@ -243,7 +243,12 @@ enum Work {
 impl Worker {
     /// The worker of a shard that was just granted.
     #[must_use]
-    pub fn new(services: WorkerServices, shard: u16, epoch: Epoch, inbox: mpsc::Receiver<Msg>) -> Self {
+    pub fn new(
+        services: WorkerServices,
+        shard: u16,
+        epoch: Epoch,
+        inbox: mpsc::Receiver<WorkerMessage>,
+    ) -> Self {
         let steady = SteadyClock::new(services.runtime.clone());
         Self {
             stamps: ListClock::new(epoch),
@@ -341,26 +346,28 @@ impl Worker {
         }
     }
 
-    fn on_message(&mut self, journals: &mut Journals, msg: Msg) {
+    fn on_message(&mut self, journals: &mut Journals, msg: WorkerMessage) {
         match msg {
-            Msg::Session(id, message) => {
+            WorkerMessage::Session(id, message) => {
                 if matches!(message, ToSession::Act(..)) {
                     self.services.recovery.asked();
                 }
                 self.deliver(journals, Key::Session(id), PendingInput::Session(message));
             }
-            Msg::Agent(id, message) => self.deliver(journals, Key::Agent(id), PendingInput::Agent(message)),
-            Msg::Estimates(estimates) => effects::routing::store_estimates(journals, estimates),
-            Msg::OwnersChanged => self.resend_effects(journals),
-            Msg::Recovered(reply) => {
+            WorkerMessage::Agent(id, message) => {
+                self.deliver(journals, Key::Agent(id), PendingInput::Agent(message))
+            }
+            WorkerMessage::Estimates(estimates) => effects::routing::store_estimates(journals, estimates),
+            WorkerMessage::OwnersChanged => self.resend_effects(journals),
+            WorkerMessage::Recovered(reply) => {
                 self.recovering.push(reply);
                 self.notify_recovered();
             }
-            Msg::Published(query) => self.report_published(journals, query),
-            Msg::Import(message) => self.import(journals, *message),
-            Msg::Erase(order) => self.erase(journals, *order),
-            Msg::RenewEpoch => self.stamps.use_up(),
-            Msg::Stop(done, within) => self.begin_stop(journals, done, within),
+            WorkerMessage::Published(query) => self.report_published(journals, query),
+            WorkerMessage::Import(message) => self.import(journals, *message),
+            WorkerMessage::Erase(order) => self.erase(journals, *order),
+            WorkerMessage::RenewEpoch => self.stamps.use_up(),
+            WorkerMessage::Stop(done, within) => self.begin_stop(journals, done, within),
         }
     }
 

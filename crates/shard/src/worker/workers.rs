@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::{Either, join, select};
-use holdfast_shard_api::api::messages::Msg;
+use holdfast_shard_api::api::messages::WorkerMessage;
 use holdfast_shard_api::api::place;
 use holdfast_store::runtime::{mpsc, oneshot};
 use holdfast_store::store::journal::Epoch;
@@ -91,7 +91,7 @@ impl ShardWorkers {
         let Some(worker) = self.services.local_shards.leave(shard) else { return };
         let (done, ended) = oneshot::channel();
         // Wait for room in the queue, so that the stop keeps its place after earlier messages.
-        if worker.send(Msg::Stop(done, within)).await.is_ok() {
+        if worker.send(WorkerMessage::Stop(done, within)).await.is_ok() {
             // A worker that panics has also ended.
             let _ = ended.await;
         }

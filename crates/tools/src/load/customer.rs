@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::link::wire::Frame;
-use super::link::{ConnectFailure, Connecting, Got, HttpLink, Link, Monitor, SocketLink, Turn};
+use super::link::{ConnectFailure, Connecting, HttpLink, Link, Monitor, ReadOutcome, SocketLink, Turn};
 use super::options::Transport;
 use super::part::{Carrier, Due, Part, micros};
 use super::run::{Counts, Opened, Run};
@@ -195,18 +195,18 @@ impl Customer {
             }
             let idle = self.idle_ping(&link);
             match self.monitor.next(&mut link, wait, idle).await {
-                Turn::Got(Got::Frame(text)) => {
+                Turn::Got(ReadOutcome::Frame(text)) => {
                     if !self.handle_frame(&text, link.number()) {
                         asked_close = false;
                         self.run.pause(LOAD_REPEAT_WAIT).await;
                     }
                 }
-                Turn::Got(Got::Lost) => return End::Lost,
-                Turn::Got(Got::Over) => {
+                Turn::Got(ReadOutcome::Lost) => return End::Lost,
+                Turn::Got(ReadOutcome::Over) => {
                     self.broken("it ended before all messages were sent");
                     return End::Over;
                 }
-                Turn::Got(Got::Denied) => {
+                Turn::Got(ReadOutcome::Denied) => {
                     self.broken("the token was not accepted");
                     return End::Over;
                 }

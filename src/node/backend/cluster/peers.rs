@@ -19,7 +19,7 @@ use holdfast_core::shard::router::PeerServer;
 use holdfast_core::shard::router::edge::EdgeFeed;
 use holdfast_indexer::IndexPeers;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
+use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 use holdfast_store::runtime::{Runtime, mpsc};
 
 use crate::node::backend::pods::Edges;
@@ -81,14 +81,14 @@ impl Peers for LinkedPeers {
         method: Method,
         body: Bytes,
         within: Duration,
-    ) -> BoxFuture<Result<Bytes, Lost>> {
+    ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let links = self.links.clone();
         let node = node.to_owned();
-        Box::pin(async move { links.call(&node, number(method), body, within).await.map_err(|_| Lost) })
+        Box::pin(async move { links.call(&node, number(method), body, within).await.map_err(|_| NoResponse) })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-        let opened = self.links.open(node, LANE, open).map_err(|_| Lost)?;
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        let opened = self.links.open(node, LANE, open).map_err(|_| NoResponse)?;
         Ok(opened.into_stream().boxed())
     }
 
@@ -261,7 +261,7 @@ impl Handler for PeerHandler {
                 return api.indexes.serve_copy(&body).await.ok_or_else(refused);
             }
             let method = method(number).ok_or_else(refused)?;
-            serve.call(&from.name, method, body).await.map_err(|Lost| refused())
+            serve.call(&from.name, method, body).await.map_err(|NoResponse| refused())
         })
     }
 

@@ -137,7 +137,7 @@ impl Pods {
                 }
             } else {
                 runtime.sleep(Duration::from_millis(rest)).await;
-                rest = (rest * 2).min(limits::REST_MAX);
+                rest = (rest * 2).min(limits::REJOIN_BACKOFF_MAX);
             }
         }
     }
@@ -164,7 +164,7 @@ impl Pods {
                 rest = limits::REST;
             } else {
                 runtime.sleep(Duration::from_millis(rest)).await;
-                rest = (rest * 2).min(limits::REST_MAX);
+                rest = (rest * 2).min(limits::REJOIN_BACKOFF_MAX);
             }
         }
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Rows;
-use holdfast_store::store::rows::embedded::Untouched;
+use holdfast_store::store::rows::embedded::ReadOnlyStore;
 
 use super::backups;
 use crate::cassandra::preflight::Finding;
@@ -32,7 +32,7 @@ pub(super) async fn of_cassandra(settings: &Settings) -> Vec<Finding> {
 
 /// There are no findings while a node has locked the store.
 pub(super) async fn of_embedded(settings: &Settings) -> Vec<Finding> {
-    let Ok(store) = Untouched::open(&settings.store.directory) else { return Vec::new() };
+    let Ok(store) = ReadOnlyStore::open(&settings.store.directory) else { return Vec::new() };
     let Ok(opened) = open(&settings.encryption, store.0.clone()).await else { return Vec::new() };
     findings(settings, &*opened.rows, true).await
 }

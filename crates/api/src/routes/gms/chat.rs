@@ -13,7 +13,7 @@ use holdfast_outbound::json::gms;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};
 
 use super::answer::Answer;
-use super::events::{self, Cast};
+use super::events::{self, VisibleParties};
 use super::position;
 use crate::auth::token::Claim;
 use crate::http::paging;
@@ -133,7 +133,7 @@ impl Chat {
 
     /// Whether the chat is over for this customer.
     pub fn is_over(&self, page: &EventPage) -> bool {
-        page.phase != Phase::Online || Cast(page.voices.clone()).lacks(self.party)
+        page.phase != Phase::Online || VisibleParties(page.voices.clone()).lacks(self.party)
     }
 
     /// The events after `from`, and their authors.

@@ -13,7 +13,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::answer::Answer;
 use super::chat::Chat;
-use super::events::Cast;
+use super::events::VisibleParties;
 use super::form::Form;
 use super::position;
 use crate::http::{Params, multipart};
@@ -52,7 +52,11 @@ pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Proble
     let limits = files::limits(state, chat.principal(), chat.session).await?;
     let mut answer = chat.standing(state).await?;
     let last = position::seen(answer.next_position);
-    answer.messages.push(Cast::default().file_limits(last, state.runtime.now(), user_data(&limits)));
+    answer.messages.push(VisibleParties::default().file_limits(
+        last,
+        state.runtime.now(),
+        user_data(&limits),
+    ));
     Ok(answer)
 }
 

@@ -1,14 +1,14 @@
 //! Recognizes national ID numbers by their check digits. Formats without check digits are recognized by how
 //! their characters are grouped.
 
-use crate::masking::numbers::{Made, Piece, has_form};
+use crate::masking::numbers::{CharacterSet, Piece, has_form};
 
 /// One country's ID format.
 #[derive(Debug)]
 pub(in crate::masking) struct National {
     /// The name in the configuration.
     pub(in crate::masking) name: &'static str,
-    pub(in crate::masking) made: Made,
+    pub(in crate::masking) made: CharacterSet,
     /// The number of digits and letters.
     pub(in crate::masking) length: usize,
     pub(in crate::masking) is_valid: fn(&[u8], &[Piece]) -> bool,
@@ -16,16 +16,16 @@ pub(in crate::masking) struct National {
 
 /// All supported formats.
 pub(in crate::masking) const ALL: [National; 10] = [
-    National { name: "id-de", made: Made::OfDigits, length: 11, is_valid: germany },
-    National { name: "id-es", made: Made::OfBoth, length: 9, is_valid: spain },
-    National { name: "id-fr", made: Made::OfBoth, length: 15, is_valid: france },
-    National { name: "id-it", made: Made::OfBoth, length: 16, is_valid: italy },
-    National { name: "id-nl", made: Made::OfDigits, length: 9, is_valid: netherlands },
-    National { name: "id-pl", made: Made::OfDigits, length: 11, is_valid: poland },
-    National { name: "id-uk", made: Made::OfBoth, length: 9, is_valid: britain },
-    National { name: "id-us", made: Made::OfDigits, length: 9, is_valid: america },
-    National { name: "id-br", made: Made::OfDigits, length: 11, is_valid: brazil },
-    National { name: "id-in", made: Made::OfDigits, length: 12, is_valid: india },
+    National { name: "id-de", made: CharacterSet::OfDigits, length: 11, is_valid: germany },
+    National { name: "id-es", made: CharacterSet::OfBoth, length: 9, is_valid: spain },
+    National { name: "id-fr", made: CharacterSet::OfBoth, length: 15, is_valid: france },
+    National { name: "id-it", made: CharacterSet::OfBoth, length: 16, is_valid: italy },
+    National { name: "id-nl", made: CharacterSet::OfDigits, length: 9, is_valid: netherlands },
+    National { name: "id-pl", made: CharacterSet::OfDigits, length: 11, is_valid: poland },
+    National { name: "id-uk", made: CharacterSet::OfBoth, length: 9, is_valid: britain },
+    National { name: "id-us", made: CharacterSet::OfDigits, length: 9, is_valid: america },
+    National { name: "id-br", made: CharacterSet::OfDigits, length: 11, is_valid: brazil },
+    National { name: "id-in", made: CharacterSet::OfDigits, length: 12, is_valid: india },
 ];
 
 fn value(digit: u8) -> u32 {

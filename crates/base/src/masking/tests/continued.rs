@@ -1,6 +1,6 @@
 //! Security codes, numbers that are spread over messages, and files.
 
-use super::{Earlier, hides, leaves, masks};
+use super::{EarlierMessages, hides, leaves, masks};
 
 #[test]
 fn a_security_code_is_masked_in_each_language_of_the_widget() {
@@ -57,7 +57,7 @@ fn last_of(messages: &[&str], question: Option<&str>) -> String {
     let mut stored: Vec<String> = Vec::new();
     for text in messages {
         let own = stored.iter().rev().take(crate::masking::EARLIER_MESSAGES).map(String::as_str).collect();
-        let earlier = Earlier { own, question };
+        let earlier = EarlierMessages { own, question };
         stored.push(masks.hide_after(&earlier, text).text.into_owned());
     }
     stored.pop().unwrap()

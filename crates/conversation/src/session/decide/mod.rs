@@ -19,7 +19,7 @@ mod timers;
 
 use std::borrow::Cow;
 
-use holdfast_base::masking::Earlier;
+use holdfast_base::masking::EarlierMessages;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time};
 use holdfast_config::center::StaffRole;
 
@@ -31,7 +31,7 @@ use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
 use crate::session::{
-    Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Rejection, Session,
+    Decision, DecisionContext, Draft, MaskedParts, Phase, Presence, Present, Receipt, Rejection, Session,
     TemplateFailure,
 };
 
@@ -110,7 +110,7 @@ impl Session {
         &self,
         presence: &mut Presence,
         request: &ActRequest,
-        earlier: &Earlier<'_>,
+        earlier: &EarlierMessages<'_>,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
@@ -462,7 +462,7 @@ impl<'a> DecisionBuilder<'a> {
         state.apply(&event);
         let Event { by, audience, id, what, .. } = event;
         let unreached = self.unreached.take_if(|_| matches!(what, EventKind::Closed { .. }));
-        self.drafts.push(Draft { by, audience, id, what, hidden: Hidden::default() });
+        self.drafts.push(Draft { by, audience, id, what, hidden: MaskedParts::default() });
         if let Some((party, handed)) = unreached.filter(|(party, _)| self.state.find(*party).is_some()) {
             self.mark_away(party, handed);
         }

@@ -2,7 +2,7 @@
 //! unknown kind. This module is built only with the feature `next`. No release enables that feature.
 
 use crate::session::event::{EventKind, UnknownEvent};
-use crate::session::{Decision, Draft, Hidden};
+use crate::session::{Decision, Draft, MaskedParts};
 
 /// Appends an event of an unknown kind to `decision`, unless the decision has no events.
 pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
@@ -13,7 +13,7 @@ pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
             audience: first.audience,
             id: None,
             what,
-            hidden: Hidden::default(),
+            hidden: MaskedParts::default(),
         };
         decision.drafts.push(later);
     }

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Tim
 use holdfast_config::center::flow::templates::TemplateError;
 use holdfast_config::center::{Center, Features, Queue, Service};
 
-use crate::session::Hidden;
+use crate::session::MaskedParts;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::ReservationReply;
 use crate::session::waiting::RETURNED_WAIT;
@@ -94,7 +94,7 @@ pub struct Draft {
     /// The request's id, on the first draft of an [`crate::session::input::ActRequest`].
     pub id: Option<MessageId>,
     pub what: EventKind,
-    pub hidden: Hidden,
+    pub hidden: MaskedParts,
 }
 
 impl Draft {

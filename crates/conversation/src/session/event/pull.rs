@@ -32,7 +32,7 @@ pub struct PullReservation {
 
 /// The capacity that a valid request needs from an agent's journal.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Demand {
+pub struct CapacityDemand {
     #[peer(1)]
     pub agent: AgentId,
     /// The conversation's queue, which the agent need not serve.
@@ -48,7 +48,7 @@ pub struct Demand {
 not_redacted!(Pull, PullReservation);
 
 impl Act {
-    /// Whether the session may reply to this act with a [`Demand`].
+    /// Whether the session may reply to this act with a [`CapacityDemand`].
     #[must_use]
     pub const fn may_need_capacity(&self) -> bool {
         matches!(
@@ -61,7 +61,7 @@ impl Act {
         )
     }
 
-    /// The act to send once its [`Demand`] is met. A consult needs no reservation.
+    /// The act to send once its [`CapacityDemand`] is met. A consult needs no reservation.
     #[must_use]
     pub fn with_capacity(self, reservation: Option<PullReservation>) -> Self {
         match self {

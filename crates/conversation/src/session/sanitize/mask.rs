@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
-use holdfast_base::masking::{EARLIER_MESSAGES, Earlier, Keys, Masked, Masks, may_continue};
+use holdfast_base::masking::{EARLIER_MESSAGES, EarlierMessages, Keys, Masked, Masks, may_continue};
 use holdfast_base::types::Audience;
 
 use super::{Text, TextField};
@@ -22,7 +22,7 @@ const WOULD_BE_MASKED: Rejection = Rejection::Malformed {
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
-pub struct Hidden {
+pub struct MaskedParts {
     /// The number of masked values.
     pub places: u32,
     /// The message's text as staff in the session may briefly see it. Never stored.
@@ -31,11 +31,11 @@ pub struct Hidden {
 
 /// What was masked in an act.
 #[derive(Default)]
-pub(crate) struct MaskReport(Vec<(TextField, Hidden)>);
+pub(crate) struct MaskReport(Vec<(TextField, MaskedParts)>);
 
 struct Masker<'a> {
     masks: &'a Masks,
-    earlier: &'a Earlier<'a>,
+    earlier: &'a EarlierMessages<'a>,
     report: MaskReport,
 }
 
@@ -43,7 +43,7 @@ struct Masker<'a> {
 pub(crate) fn apply<'a>(
     request: &'a ActRequest,
     masks: &Masks,
-    earlier: &Earlier<'_>,
+    earlier: &EarlierMessages<'_>,
 ) -> (Cow<'a, ActRequest>, MaskReport) {
     if masks.is_empty() {
         return (Cow::Borrowed(request), MaskReport::default());
@@ -113,10 +113,10 @@ impl Session {
         &self,
         request: &ActRequest,
         recent: &mut dyn Iterator<Item = &'e Event>,
-    ) -> Earlier<'e> {
+    ) -> EarlierMessages<'e> {
         let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_of_staff(*party));
         let is_from_customer = matches!(request.act, Act::ReceiveChannelEvent(_)) || is_customer(&request.by);
-        let mut earlier = Earlier::default();
+        let mut earlier = EarlierMessages::default();
         if !request.act.may_continue() {
             return earlier;
         }
@@ -143,7 +143,8 @@ impl Event {
             self.what.omit_html(HtmlOmitted::Sensitive);
             self.masked = self.masked.saturating_add(1);
         }
-        let mut masker = Masker { masks, earlier: &Earlier::default(), report: MaskReport::default() };
+        let mut masker =
+            Masker { masks, earlier: &EarlierMessages::default(), report: MaskReport::default() };
         self.what.texts_mut(|field, text| masker.visit(field, text));
         self.masked = self.masked.saturating_add(masker.report.places());
     }
@@ -239,7 +240,7 @@ impl Masker<'_> {
     fn record(&mut self, field: TextField, masked: Masked<'_>) -> Option<String> {
         let Cow::Owned(shown) = masked.text else { return None };
         let places = u32::try_from(masked.hits.len()).unwrap_or(u32::MAX);
-        let hidden = Hidden { places, live: masked.live.filter(|_| field == TextField::Message) };
+        let hidden = MaskedParts { places, live: masked.live.filter(|_| field == TextField::Message) };
         match self.report.0.iter_mut().find(|(known, _)| *known == field) {
             Some((_, known)) => known.places = known.places.saturating_add(hidden.places),
             None => self.report.0.push((field, hidden)),

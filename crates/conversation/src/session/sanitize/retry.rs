@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::{Earlier, Masks};
+use holdfast_base::masking::{EarlierMessages, Masks};
 
 use super::{mask, validate};
 use crate::session::content::Rich;
@@ -19,7 +19,7 @@ impl ActRequest {
         agrees(&request.act, stored)
             || masks
                 .iter()
-                .any(|masks| agrees(&mask::apply(&request, masks, &Earlier::default()).0.act, stored))
+                .any(|masks| agrees(&mask::apply(&request, masks, &EarlierMessages::default()).0.act, stored))
     }
 }
 

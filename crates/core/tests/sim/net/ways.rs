@@ -10,7 +10,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_core::runtime::{Runtime as _, mpsc};
 use holdfast_core::shard::api::BoxFuture;
-use holdfast_core::shard::api::nodes::{Lost, Method, Peers};
+use holdfast_core::shard::api::nodes::{Method, NoResponse, Peers};
 
 use super::{Net, Node, Nodes};
 
@@ -30,8 +30,8 @@ impl PeerLinks {
     }
 
     /// The live process with this name.
-    fn to(&self, node: &str) -> Result<Node, Lost> {
-        self.nodes.get(node).filter(|node| !node.process.is_dead()).ok_or(Lost)
+    fn to(&self, node: &str) -> Result<Node, NoResponse> {
+        self.nodes.get(node).filter(|node| !node.process.is_dead()).ok_or(NoResponse)
     }
 }
 
@@ -53,7 +53,7 @@ impl Peers for PeerLinks {
         method: Method,
         body: Bytes,
         within: Duration,
-    ) -> BoxFuture<Result<Bytes, Lost>> {
+    ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let net = self.net.clone();
         let reached = self.to(node);
         let from = self.from.clone();
@@ -69,7 +69,7 @@ impl Peers for PeerLinks {
             let asking = from.clone();
             let answer = async move { serve.call(&asking, method, body).await };
             // A dying process resets the connection.
-            let answer = reached.process.within(answer).await.ok_or(Lost)??;
+            let answer = reached.process.within(answer).await.ok_or(NoResponse)??;
             if !goes(&net, &to, &from).await {
                 return std::future::pending().await;
             }
@@ -78,12 +78,12 @@ impl Peers for PeerLinks {
         Box::pin(async move {
             match select(asked.boxed(), late).await {
                 Either::Left((answer, _)) => answer,
-                Either::Right(((), _)) => Err(Lost),
+                Either::Right(((), _)) => Err(NoResponse),
             }
         })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         let reached = self.to(node)?;
         let (down, downs) = mpsc::channel(STREAM_CAPACITY);
         let net = self.net.clone();

@@ -48,9 +48,9 @@ struct From {
 
 /// The participants that this client may see.
 #[derive(Clone, Debug, Default)]
-pub struct Cast(pub Vec<PartyInfo>);
+pub struct VisibleParties(pub Vec<PartyInfo>);
 
-impl Cast {
+impl VisibleParties {
     /// Whether `party` has left or is unknown. Always false if the list of participants is empty.
     pub fn lacks(&self, party: PartyId) -> bool {
         !self.0.is_empty() && !self.0.iter().any(|voice| voice.party == party && voice.is_here)
@@ -264,7 +264,7 @@ impl Message {
 
 /// Converts a page of events to GMS entries. Also returns the position that the client should ask for next.
 pub fn shown(page: &EventPage, reader: PartyId, from: u64, now: Time) -> (Vec<Message>, u64) {
-    let cast = Cast(page.voices.clone());
+    let cast = VisibleParties(page.voices.clone());
     let mut messages: Vec<Message> = page.events.iter().filter_map(|event| cast.message(event)).collect();
     if page.more {
         return (messages, position::after(page.next));

@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::exchange::misconfigured;
 use super::{Delivery, unread};
-use crate::json::gms::events::Cast;
+use crate::json::gms::events::VisibleParties;
 use crate::json::gms::{self, position};
 
 impl Delivery<'_> {
@@ -42,7 +42,7 @@ impl Delivery<'_> {
         })
     }
 
-    fn cast(self) -> Cast {
+    fn cast(self) -> VisibleParties {
         let voices = self.notification.authors.iter().map(|(party, author)| PartyInfo {
             party: *party,
             role: author.role,
@@ -50,6 +50,6 @@ impl Delivery<'_> {
             is_here: true,
             types: false,
         });
-        Cast(voices.collect())
+        VisibleParties(voices.collect())
     }
 }

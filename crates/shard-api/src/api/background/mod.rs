@@ -58,7 +58,7 @@ impl From<ReadError> for SourceError {
 }
 
 /// The result of a read; `None` if the journal or version does not exist, or the journal is erased.
-pub type Sourced<T> = BoxFuture<Result<Option<T>, SourceError>>;
+pub type SourceResult<T> = BoxFuture<Result<Option<T>, SourceError>>;
 
 /// Reads any journal from any node. It checks no permissions, does not load dormant journals, and does not
 /// keep open ones in memory. A result has at least the events that were published before the call, unless an
@@ -89,29 +89,29 @@ pub trait JournalSource: Send + Sync + 'static {
     }
 
     /// One version of the configuration; `None` also if it cannot be parsed. Recently used ones are cached.
-    fn center_version(&self, version: u64) -> Sourced<Arc<Center>>;
+    fn center_version(&self, version: u64) -> SourceResult<Arc<Center>>;
 
     /// Every agent of any configuration version or of single sign-on. The first call parses all versions.
     fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>>;
 
     /// A conversation, whether open, dormant or archived, with its redactions applied. One of more than 32 MiB
     /// is unreadable, so prefer [`Self::scan`].
-    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>>;
+    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>>;
 
     /// The same for a conversation of any size.
-    fn scan(&self, id: SessionId) -> Sourced<Scan> {
+    fn scan(&self, id: SessionId) -> SourceResult<Scan> {
         let read = self.conversation(id);
         Box::pin(async move { Ok(read.await?.map(|journal| Scan::of_journal(id, journal))) })
     }
 
     /// Like [`Self::scan`], but one read cheaper for a conversation that is in its owner's memory. It may count
     /// as open while it is being archived, so the caller must also follow the change feed.
-    fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
+    fn scan_open(&self, id: SessionId) -> SourceResult<Scan> {
         self.scan(id)
     }
 
     /// One of an agent's working days, which are counted from 1.
-    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>>;
+    fn agent_day(&self, agent: AgentId, run: u32) -> SourceResult<Journal<AgentEvent>>;
 }
 
 /// A job's right to write, for one epoch of the contact directory's shard.

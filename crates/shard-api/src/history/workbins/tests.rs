@@ -11,7 +11,7 @@ use holdfast_store::store::codec::encode_head;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::record::put_head;
 use holdfast_store::store::rows::Batch;
-use holdfast_store::store::rows::doubles::{Faulty, Memory};
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 
 use super::*;
 
@@ -19,7 +19,7 @@ const DAY: u64 = 86_400_000;
 
 /// A store that counts its reads, and a clock that the test sets.
 struct World {
-    store: Arc<Faulty<Memory>>,
+    store: Arc<FaultyRows<Memory>>,
     now: AtomicU64,
 }
 
@@ -48,7 +48,7 @@ impl Runtime for World {
 }
 
 fn world() -> (Arc<World>, ListReader) {
-    let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
+    let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
     let world = Arc::new(World { store: store.clone(), now: AtomicU64::new(0) });
     let heads = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
     let reader = ListReader { rows: store, heads, runtime: world.clone(), shared: Arc::default() };

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::FileRejection;
 use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Demand, Redirect, Reopened, SendHistory};
+use holdfast_conversation::session::event::{CapacityDemand, Redirect, Reopened, SendHistory};
 use holdfast_store::store::journal::Epoch;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -49,7 +49,8 @@ kinds!(why_kind, WHYS, PeerError, {
 
 /// One of each.
 pub(super) fn rejections() -> Vec<Rejection> {
-    let demand = Demand { agent: AgentId("ann".into()), queue: "support".into(), weight: 2, allowance: 1 };
+    let demand =
+        CapacityDemand { agent: AgentId("ann".into()), queue: "support".into(), weight: 2, allowance: 1 };
     let field = known()[0];
     let wants = known()[3];
     vec![

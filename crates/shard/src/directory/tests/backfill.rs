@@ -15,7 +15,8 @@ use holdfast_store::store::rows::doubles::Fault;
 use holdfast_store::store::rows::{Batch, Rows, Table};
 
 use super::{
-    Arc, Embedded, Faulty, Node, Owner, SHARDS, UNIT, email, empty_store, eventually, is_of_directory, start,
+    Arc, Embedded, FaultyRows, Node, Owner, SHARDS, UNIT, email, empty_store, eventually, is_of_directory,
+    start,
 };
 use crate::tests::harness::{Clock, auditor, center, create_act, customer, live, session};
 
@@ -93,7 +94,7 @@ fn earlier_records_are_linked_and_stay_findable_throughout() {
     live(async {
         let clock = Clock::new();
         let store = migrated_store(clock.runtime().now()).await;
-        let gate = Arc::new(Faulty::new(store.clone()).only(is_of_directory));
+        let gate = Arc::new(FaultyRows::new(store.clone()).only(is_of_directory));
         gate.after_writes(120, Fault::Hold);
         let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
         let old = Owner { node: Node { router, store }, gate, clock };

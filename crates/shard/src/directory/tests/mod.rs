@@ -17,7 +17,7 @@ use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::contacts::{DirectoryError, identification};
 use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
-use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::doubles::FaultyRows;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 
@@ -68,7 +68,7 @@ fn empty_store() -> Arc<Embedded> {
 /// A single node. Starting another on its store evicts it.
 struct Owner {
     node: Node,
-    gate: Arc<Faulty<Embedded>>,
+    gate: Arc<FaultyRows<Embedded>>,
     clock: Arc<Clock>,
 }
 
@@ -84,7 +84,7 @@ impl Owner {
     }
 
     async fn on(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
-        let gate = Arc::new(Faulty::new(store.clone()).only(is_of_directory));
+        let gate = Arc::new(FaultyRows::new(store.clone()).only(is_of_directory));
         let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
         Self { node: Node { router, store }, gate, clock }
     }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use holdfast_config::center::level::NEWEST;
 use holdfast_ownership::{Addresses, Answer, Command, Incarnation, Join, Map, Nonce, Shard, State, apply};
-use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
+use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 use holdfast_shard_api::api::outbound::NoOutbound;
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::api::request::{Request, Response};
@@ -115,12 +115,12 @@ impl OwnershipLog for LocalLog {
 struct NoPeers;
 
 impl Peers for NoPeers {
-    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
-        Box::pin(std::future::ready(Err(Lost)))
+    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> BoxFuture<Result<Bytes, NoResponse>> {
+        Box::pin(std::future::ready(Err(NoResponse)))
     }
 
-    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-        Err(Lost)
+    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        Err(NoResponse)
     }
 }
 
@@ -146,9 +146,9 @@ impl Slow {
 struct SlowPeers(Arc<Slow>);
 
 impl Peers for SlowPeers {
-    fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, Lost>> {
+    fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, NoResponse>> {
         let Ok(Request::Recovered { .. }) = Request::decode(&body) else {
-            return Box::pin(std::future::ready(Err(Lost)));
+            return Box::pin(std::future::ready(Err(NoResponse)));
         };
         let slow = Arc::clone(&self.0);
         let mut waiting = slow.waiting.lock();
@@ -156,14 +156,14 @@ impl Peers for SlowPeers {
         waiting.1 = waiting.1.max(waiting.0);
         drop(waiting);
         Box::pin(async move {
-            slow.gate.subscribe().wait_for(|open| *open).await.map_err(|_| Lost)?;
+            slow.gate.subscribe().wait_for(|open| *open).await.map_err(|_| NoResponse)?;
             slow.waiting.lock().0 -= 1;
             Ok(Read(Ok(Response::Yes)).encode())
         })
     }
 
-    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-        Err(Lost)
+    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        Err(NoResponse)
     }
 }
 

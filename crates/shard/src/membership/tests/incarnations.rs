@@ -9,7 +9,7 @@ use holdfast_ownership::{Command, Reason, State};
 use holdfast_shard_api::api::place;
 
 use super::fixtures::{LocalLog, Node, Slow, node, slow_node, store};
-use crate::takeovers::{SeenTakeover, What};
+use crate::takeovers::{SeenTakeover, TakeoverKind};
 use crate::tests::harness::{self, SHARDS, accepted, live, session};
 
 /// Two nodes with half of the shards each.
@@ -73,7 +73,7 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
         );
         create_everywhere(&two, &ownership_log, "two").await;
         let entry = until(&two, "the hand-over is acknowledged", |entry| {
-            entry.what == What::HandOver
+            entry.what == TakeoverKind::HandOver
                 && entry.incarnation == drained
                 && entry.phases.acknowledged.is_some()
         });
@@ -136,7 +136,8 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
         *ownership_log.closed.lock() = true;
         two.takeover_log.found(lost);
         ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
-        let of = move |entry: &SeenTakeover| entry.what == What::Takeover && entry.incarnation == lost;
+        let of =
+            move |entry: &SeenTakeover| entry.what == TakeoverKind::Takeover && entry.incarnation == lost;
         until(&two, "all journals are read", |entry| of(entry) && entry.phases.read.is_some()).await;
         create_everywhere(&two, &ownership_log, "two").await;
         let done = |entry: &SeenTakeover| of(entry) && entry.phases.acknowledged.is_some();

@@ -9,7 +9,7 @@ use holdfast_config::center::Center;
 use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::Event;
 use holdfast_conversation::session::redaction::Redactions;
-use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, Sourced};
+use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, SourceResult};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_shard_api::config::former::Wanted;
@@ -143,7 +143,7 @@ impl JournalSource for NodeSource {
         })
     }
 
-    fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
+    fn center_version(&self, version: u64) -> SourceResult<Arc<Center>> {
         let services = self.services.clone();
         Box::pin(async move {
             Ok(versions::version((&*services.rows, &*services.runtime), &services.centers, version).await?)
@@ -159,7 +159,7 @@ impl JournalSource for NodeSource {
         })
     }
 
-    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
         let read = self.clone().read(JournalId::Session(id), decode_event);
         Box::pin(async move {
             let mut journal = read.await?;
@@ -171,13 +171,13 @@ impl JournalSource for NodeSource {
         })
     }
 
-    fn scan(&self, id: SessionId) -> Sourced<Scan> {
+    fn scan(&self, id: SessionId) -> SourceResult<Scan> {
         let rows = self.rows();
         let read = self.clone().read_into(JournalId::Session(id), move || Replay::new(id));
         Box::pin(async move { Ok(read.await?.map(|(replay, location)| replay.into_scan(rows, location))) })
     }
 
-    fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
+    fn scan_open(&self, id: SessionId) -> SourceResult<Scan> {
         let source = self.clone();
         Box::pin(async move {
             let journal = JournalId::Session(id);
@@ -198,7 +198,7 @@ impl JournalSource for NodeSource {
         })
     }
 
-    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
+    fn agent_day(&self, agent: AgentId, run: u32) -> SourceResult<Journal<AgentEvent>> {
         Box::pin(self.clone().read(JournalId::Agent(agent, run), decode_agent_event))
     }
 }

@@ -26,7 +26,7 @@ use tokio::sync::Notify;
 use super::StreamFrame;
 use super::owner_search::OwnerSearch;
 use super::streams::Streams;
-use crate::router::local_calls::Missed;
+use crate::router::local_calls::CallFailure;
 
 /// The journal that a stream connects to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -245,8 +245,8 @@ impl SessionStream {
                 let to = (replies.clone() as Arc<dyn ReplySink>, tag);
                 match self.search.local.submit((self.principal.clone(), *session), request, to) {
                     Ok(()) => true,
-                    Err(Missed::NotOwner) => false,
-                    Err(Missed::Rejected(error)) => {
+                    Err(CallFailure::NotOwner) => false,
+                    Err(CallFailure::Rejected(error)) => {
                         state.unanswered.remove(at);
                         self.to.put(Delivery::Answer { tag, result: Err(error) });
                         true
@@ -302,8 +302,8 @@ impl SessionStream {
         };
         match result {
             Ok(seq) => self.attached(Ok(seq)),
-            Err(Missed::Rejected(error)) => self.attached(Err(error)),
-            Err(Missed::NotOwner) => self.lost(route_number).await,
+            Err(CallFailure::Rejected(error)) => self.attached(Err(error)),
+            Err(CallFailure::NotOwner) => self.lost(route_number).await,
         }
     }
 

@@ -53,7 +53,7 @@ pub struct Peer {
 
 /// Whether this node serves shards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Standing {
+pub enum ServingState {
     #[default]
     Serving,
     /// It has announced its withdrawal, and must compare itself once more.
@@ -68,7 +68,7 @@ pub enum Standing {
 #[derive(Debug, Default)]
 pub struct Health {
     probes: VecDeque<Probe>,
-    standing: Standing,
+    standing: ServingState,
     confirmations: u32,
     last_incident: Option<Duration>,
     flapped_at: Option<Duration>,
@@ -97,7 +97,7 @@ impl Health {
     /// Records the end of an incarnation. The next one starts with shards, unless the node withdraws again.
     pub fn record_end(&mut self, was_planned: bool, now: Duration) {
         match std::mem::take(&mut self.standing) {
-            Standing::Returning => self.returned_at = Some(now),
+            ServingState::Returning => self.returned_at = Some(now),
             _ if was_planned => {}
             _ => self.record_incident(now),
         }
@@ -117,7 +117,7 @@ impl Health {
             store_ms: self.median_ms(|probe| probe.store),
             stall_ms: self.median_ms(|probe| probe.stall),
             is_flapping: self.is_within_probation(self.flapped_at, now),
-            is_withdrawing: self.standing != Standing::Serving,
+            is_withdrawing: self.standing != ServingState::Serving,
         }
     }
 
@@ -146,7 +146,7 @@ impl Health {
     }
 
     /// Compares this node with the reports that its peers gave after the previous call.
-    pub fn compare(&mut self, peers: &[Peer], slow_from: Duration, now: Duration) -> Standing {
+    pub fn compare(&mut self, peers: &[Peer], slow_from: Duration, now: Duration) -> ServingState {
         let own = self.report(now);
         let reports = || peers.iter().filter_map(|peer| peer.report);
         let is_most = |count: usize| 2 * count > reports().count();
@@ -163,14 +163,14 @@ impl Health {
             && peers.iter().all(|peer| peer.report.is_some_and(|report| !report.is_withdrawing));
         let is_on_probation = flaps_alone || self.is_within_probation(self.outlier_at, now);
         self.standing = match self.standing {
-            Standing::Serving if may_withdraw => Standing::Announced,
-            Standing::Announced if may_withdraw => {
+            ServingState::Serving if may_withdraw => ServingState::Announced,
+            ServingState::Announced if may_withdraw => {
                 self.count_relapse(now);
-                Standing::Withdrawn
+                ServingState::Withdrawn
             }
-            Standing::Serving | Standing::Announced => Standing::Serving,
-            Standing::Withdrawn if is_on_probation && peers_up > 0 => Standing::Withdrawn,
-            Standing::Withdrawn | Standing::Returning => Standing::Returning,
+            ServingState::Serving | ServingState::Announced => ServingState::Serving,
+            ServingState::Withdrawn if is_on_probation && peers_up > 0 => ServingState::Withdrawn,
+            ServingState::Withdrawn | ServingState::Returning => ServingState::Returning,
         };
         self.standing
     }
@@ -185,6 +185,6 @@ impl Health {
     /// Whether the node gives up its shards because it is slow.
     #[must_use]
     pub fn is_withdrawn(&self) -> bool {
-        matches!(self.standing, Standing::Withdrawn | Standing::Returning)
+        matches!(self.standing, ServingState::Withdrawn | ServingState::Returning)
     }
 }

@@ -21,14 +21,14 @@ struct Node {
 }
 
 impl Node {
-    fn probe(&mut self, stall: u64, store: u64, peers: &[Peer]) -> Standing {
+    fn probe(&mut self, stall: u64, store: u64, peers: &[Peer]) -> ServingState {
         self.now += ms(250 + stall + store);
         self.health.record_probe(Probe { stall: ms(stall), store: ms(store) }, self.now);
         self.health.compare(peers, SLOW_FROM, self.now)
     }
 
     /// The seconds until the node has this standing, unless that takes over two minutes.
-    fn seconds_until(&mut self, standing: Standing, store: u64, peers: &[Peer]) -> Option<u64> {
+    fn seconds_until(&mut self, standing: ServingState, store: u64, peers: &[Peer]) -> Option<u64> {
         let began = self.now;
         while self.now < began + ms(120_000) {
             if self.probe(0, store, peers) == standing {
@@ -43,14 +43,14 @@ impl Node {
 fn an_outlier_withdraws_and_each_relapse_doubles_its_probation() {
     let (mut node, peers) = (Node::default(), [peer(2), peer(3)]);
     for probation in [10, 20, 40] {
-        assert_eq!(node.seconds_until(Standing::Withdrawn, 300, &peers), Some(3));
-        assert_eq!(node.seconds_until(Standing::Returning, 300, &peers), None);
-        assert_eq!(node.seconds_until(Standing::Returning, 2, &peers), Some(probation));
+        assert_eq!(node.seconds_until(ServingState::Withdrawn, 300, &peers), Some(3));
+        assert_eq!(node.seconds_until(ServingState::Returning, 300, &peers), None);
+        assert_eq!(node.seconds_until(ServingState::Returning, 2, &peers), Some(probation));
         node.health.record_end(false, node.now);
     }
     node.now += RELAPSE_WITHIN;
-    node.seconds_until(Standing::Withdrawn, 300, &peers);
-    assert_eq!(node.seconds_until(Standing::Returning, 2, &peers), Some(10));
+    node.seconds_until(ServingState::Withdrawn, 300, &peers);
+    assert_eq!(node.seconds_until(ServingState::Returning, 2, &peers), Some(10));
 }
 
 #[test]
@@ -65,15 +65,15 @@ fn a_node_stays_unless_it_alone_is_slow_and_the_others_can_take_over() {
         ("a peer is silent", 300, vec![peer(2), peer(2), Peer { is_up: true, report: None }]),
         ("a peer withdraws", 300, vec![peer(2), peer(2), Peer { is_up: true, report: withdrawing }]),
     ] {
-        assert_eq!(Node::default().seconds_until(Standing::Withdrawn, store, &peers), None, "{why}");
+        assert_eq!(Node::default().seconds_until(ServingState::Withdrawn, store, &peers), None, "{why}");
     }
 }
 
 #[test]
 fn a_slow_node_returns_at_once_if_no_other_is_up() {
     let mut node = Node::default();
-    node.seconds_until(Standing::Withdrawn, 300, &[peer(2), peer(2)]);
-    assert_eq!(node.probe(0, 300, &[]), Standing::Returning);
+    node.seconds_until(ServingState::Withdrawn, 300, &[peer(2), peer(2)]);
+    assert_eq!(node.probe(0, 300, &[]), ServingState::Returning);
 }
 
 #[test]
@@ -81,13 +81,13 @@ fn a_second_hang_withdraws_a_node_until_it_is_steady() {
     let (mut node, peers) = (Node::default(), [peer(2), peer(2)]);
     node.probe(3_000, 2, &peers);
     node.health.record_end(false, node.now);
-    assert_eq!(node.probe(0, 2, &peers), Standing::Serving, "a hang and its eviction are one incident");
+    assert_eq!(node.probe(0, 2, &peers), ServingState::Serving, "a hang and its eviction are one incident");
     node.probe(3_000, 2, &peers);
     for _ in 0..20 {
-        assert_eq!(node.probe(0, 2, &peers), Standing::Withdrawn);
+        assert_eq!(node.probe(0, 2, &peers), ServingState::Withdrawn);
         node.probe(3_000, 2, &peers);
     }
-    assert_eq!(node.seconds_until(Standing::Returning, 2, &peers), Some(10));
+    assert_eq!(node.seconds_until(ServingState::Returning, 2, &peers), Some(10));
 }
 
 proptest! {

@@ -17,7 +17,7 @@ use holdfast_ownership::View;
 use holdfast_ownership::{
     Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, State, apply,
 };
-use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
+use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_shard_api::api::{BoxFuture, SessionRouter, StaffRouter};
@@ -216,10 +216,10 @@ impl Network {
         if self.is_edge { endpoint.for_edges.clone() } else { endpoint.serve.clone() }
     }
 
-    fn to(&self, node: &str) -> Result<Endpoint, Lost> {
-        let endpoint = self.nodes.lock().get(node).cloned().ok_or(Lost)?;
+    fn to(&self, node: &str) -> Result<Endpoint, NoResponse> {
+        let endpoint = self.nodes.lock().get(node).cloned().ok_or(NoResponse)?;
         let cut = *self.own.borrow() || *endpoint.cut.borrow() || endpoint.runtime.dead.load(SeqCst);
-        if cut { Err(Lost) } else { Ok(endpoint) }
+        if cut { Err(NoResponse) } else { Ok(endpoint) }
     }
 }
 
@@ -230,7 +230,7 @@ impl Peers for Network {
         method: Method,
         body: Bytes,
         within: Duration,
-    ) -> BoxFuture<Result<Bytes, Lost>> {
+    ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let endpoint = self.to(node);
         let from = self.name.clone();
         let endpoint = endpoint.map(|endpoint| (self.serve(&endpoint), endpoint));
@@ -241,13 +241,13 @@ impl Peers for Network {
                 answer = tokio::time::timeout(within, async {
                     endpoint.unfrozen().await;
                     serve.call(&from, method, body).await
-                }) => answer.map_err(|_| Lost)?,
-                _ = cut.wait_for(|cut| *cut) => Err(Lost),
+                }) => answer.map_err(|_| NoResponse)?,
+                _ = cut.wait_for(|cut| *cut) => Err(NoResponse),
             }
         })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         let endpoint = self.to(node)?;
         let (down, downs) = mpsc::channel(64);
         let serve = self.serve(&endpoint);

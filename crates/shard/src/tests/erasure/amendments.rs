@@ -9,7 +9,7 @@ use holdfast_conversation::session::event::EventKind;
 use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundKind};
 use holdfast_store::store::rows::doubles::Fault;
-use holdfast_store::store::rows::embedded::disk::Dice;
+use holdfast_store::store::rows::embedded::disk::SeededRng;
 
 use super::{CANARY, Owner};
 use crate::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
@@ -92,7 +92,7 @@ async fn numbered_edit(owner: &Owner, number: usize) -> Acknowledged {
 /// arrive under a random later owner.
 async fn amend_through_takeovers(seed: u64) {
     const EDITS: usize = 4;
-    let mut dice = Dice::new(seed);
+    let mut rng = SeededRng::new(seed);
     let mut owner = Owner::new().await;
     let mut evicted = Vec::new();
     configure(&owner.node, CHANNEL).await;
@@ -101,7 +101,7 @@ async fn amend_through_takeovers(seed: u64) {
     let mut unacknowledged = Vec::new();
     let mut confirmed = Vec::new();
     for number in 0..EDITS {
-        owner.connection.after_writes(dice.index(12), Fault::Hold);
+        owner.connection.after_writes(rng.index(12), Fault::Hold);
         if matches!(
             select(pin!(numbered_edit(&owner, number)), pin!(owner.connection.holds())).await,
             Either::Right(_)
@@ -110,10 +110,10 @@ async fn amend_through_takeovers(seed: u64) {
         }
         let successor = owner.successor().await;
         evicted.push(std::mem::replace(&mut owner, successor));
-        if dice.one_in(2) {
-            evicted[dice.index(evicted.len())].connection.release().await;
+        if rng.one_in(2) {
+            evicted[rng.index(evicted.len())].connection.release().await;
         }
-        if let Some(number) = unacknowledged.pop_if(|_| dice.one_in(2)) {
+        if let Some(number) = unacknowledged.pop_if(|_| rng.one_in(2)) {
             numbered_edit(&owner, number).await;
             confirmed.push(owner.node.all(id).await.unwrap());
         }

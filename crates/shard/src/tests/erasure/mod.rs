@@ -22,7 +22,7 @@ use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::monthly::ListWriter;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::doubles::FaultyRows;
 use parking_lot::Mutex;
 
 use self::store::Store;
@@ -63,7 +63,7 @@ struct Owner {
     node: Node,
     eraser: Arc<dyn Eraser>,
     store: Arc<Store>,
-    connection: Arc<Faulty<Store>>,
+    connection: Arc<FaultyRows<Store>>,
     files: Arc<Files>,
     clock: Arc<Clock>,
     list_writer: Arc<ListWriter>,
@@ -85,7 +85,7 @@ impl Owner {
     }
 
     async fn on(store: Arc<Store>, files: Arc<Files>, clock: Arc<Clock>) -> Self {
-        let connection = Arc::new(Faulty::new(store.clone()));
+        let connection = Arc::new(FaultyRows::new(store.clone()));
         let Shards { router, list_writer, .. } =
             start(clock.runtime(), connection.clone(), SHARDS).await.unwrap();
         let node = Node { router, store: store.rows.clone() };

@@ -6,7 +6,7 @@ use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::journal::record::{RecordHead, delete_journal};
 use holdfast_store::store::journal::{Epoch, lists};
-use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::doubles::FaultyRows;
 use holdfast_store::store::rows::embedded::{Options, open};
 use holdfast_store::store::rows::{Batch, Mutation, Rows};
 
@@ -25,7 +25,7 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     if !before.is_empty() {
         assert_eq!(inner.write(Batch { mutations: before }).await, Ok(()));
     }
-    let rows = Arc::new(Faulty::new(inner));
+    let rows = Arc::new(FaultyRows::new(inner));
     let place = lists::ListPosition { epoch: Epoch::new(1, 1), k: 1 };
     let archiver = Archiver {
         rows: rows.clone(),

@@ -15,14 +15,14 @@ const PERMIT_FOR: Duration = Duration::from_secs(5);
 
 /// A shard's journals between their wake-up and their return to dormancy.
 #[derive(Default)]
-pub(crate) struct Woken {
+pub(crate) struct WokenJournals {
     /// In the order of their wake-ups. No further page of wake-ups is read until it is empty.
     waiting: VecDeque<JournalId>,
     is_requesting: bool,
     permits: BTreeMap<Key, Option<OwnedSemaphorePermit>>,
 }
 
-impl Woken {
+impl WokenJournals {
     pub(crate) fn has_backlog(&self) -> bool {
         !self.waiting.is_empty()
     }

@@ -6,7 +6,7 @@ mod admission;
 mod wakeups;
 
 pub(super) use absence::Absence;
-pub(super) use admission::Woken;
+pub(super) use admission::WokenJournals;
 pub(super) use wakeups::WakeupPage;
 
 use holdfast_base::limits;

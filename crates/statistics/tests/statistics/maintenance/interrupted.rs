@@ -10,15 +10,15 @@ use holdfast_statistics::stored::read_summary;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::changes::ChangeState;
 use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::{Fault, Faulty, Memory};
+use holdfast_store::store::rows::doubles::{Fault, FaultyRows, Memory};
 
 use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
 
 /// Backfills half of each conversation and then follows their ends, until a write is held. Half of it is stored.
-async fn run_until_held(history: &History, passing: usize) -> (World, Arc<Faulty<Memory>>, Running) {
+async fn run_until_held(history: &History, passing: usize) -> (World, Arc<FaultyRows<Memory>>, Running) {
     let world = history.world();
     world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
-    let gate = Arc::new(Faulty::new(world.store.clone()));
+    let gate = Arc::new(FaultyRows::new(world.store.clone()));
     let mut gated = world.clone();
     gate.after_writes(passing, Fault::Hold);
     gated.rows = gate.clone();

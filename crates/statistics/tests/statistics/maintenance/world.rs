@@ -16,7 +16,7 @@ use holdfast_reports::{Day, Quarter};
 use holdfast_sample::{Plan, fill};
 use holdfast_shard::start;
 use holdfast_shard_api::api::background::{
-    Journal, JournalSource, Lease, MaintenanceJob, SourceError, Sourced,
+    Journal, JournalSource, Lease, MaintenanceJob, SourceError, SourceResult,
 };
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::aggregate::Summary;
@@ -106,7 +106,7 @@ impl JournalSource for World {
         self.journals.center()
     }
 
-    fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
+    fn center_version(&self, version: u64) -> SourceResult<Arc<Center>> {
         self.journals.center_version(version)
     }
 
@@ -114,7 +114,7 @@ impl JournalSource for World {
         self.journals.agents()
     }
 
-    fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>> {
+    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
         let (view, read) = (self.views.lock().get(&id).copied(), self.journals.conversation(id));
         Box::pin(async move {
             match (view, read.await?) {
@@ -129,7 +129,7 @@ impl JournalSource for World {
         })
     }
 
-    fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
+    fn agent_day(&self, agent: AgentId, run: u32) -> SourceResult<Journal<AgentEvent>> {
         self.journals.agent_day(agent, run)
     }
 }

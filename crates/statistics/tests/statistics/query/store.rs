@@ -6,12 +6,12 @@ use holdfast_base::types::JournalId;
 use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_statistics::rows::{DayRollups, RollupChange, interval_mutation};
 use holdfast_store::store::rows::Mutation;
-use holdfast_store::store::rows::doubles::{Faulty, Memory};
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 
-pub type Store = Faulty<Memory>;
+pub type Store = FaultyRows<Memory>;
 
 pub fn paged(page_rows: usize) -> Store {
-    Faulty::new(Arc::new(Memory::with_page_rows(page_rows)))
+    FaultyRows::new(Arc::new(Memory::with_page_rows(page_rows)))
 }
 
 pub trait Statistics {

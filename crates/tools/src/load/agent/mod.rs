@@ -15,7 +15,7 @@ use anyhow::Result;
 
 use self::chat::{CONCLUDE, Chat, TRANSFER};
 use super::link::wire::{Ack, Event, Frame, Offer, OfferEnded, Op, Refused, json};
-use super::link::{ConnectFailure, Connecting, Got, Monitor, SocketLink, Turn};
+use super::link::{ConnectFailure, Connecting, Monitor, ReadOutcome, SocketLink, Turn};
 use super::part::{Carrier, Due, micros};
 use super::run::{Counts, Run};
 use crate::clock::Clock;
@@ -191,9 +191,9 @@ impl Desk {
                 () = &mut over => break,
             };
             match turn {
-                Turn::Got(Got::Frame(text)) => self.handle_frame(&mut link, &text),
-                Turn::Got(Got::Lost | Got::Over) => return End::Lost,
-                Turn::Got(Got::Denied) => return End::Denied,
+                Turn::Got(ReadOutcome::Frame(text)) => self.handle_frame(&mut link, &text),
+                Turn::Got(ReadOutcome::Lost | ReadOutcome::Over) => return End::Lost,
+                Turn::Got(ReadOutcome::Denied) => return End::Denied,
                 Turn::Timer if self.is_overdue() => return End::Lost,
                 Turn::Timer => {}
                 Turn::OpenSecond(offset) => {

@@ -10,7 +10,7 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 
 use super::super::run::Run;
 use super::wire::Page;
-use super::{Connection, Got};
+use super::{Connection, ReadOutcome};
 use crate::clock::Clock;
 use holdfast_base::limits::{LOAD_CONNECT_WAIT, LOAD_INBOX_FRAMES};
 
@@ -22,7 +22,7 @@ const POLL_WAIT: Duration = Duration::from_secs(POLL_SECONDS).saturating_add(LOA
 /// A customer's requests and stream.
 pub(in super::super) struct HttpLink {
     shared: Arc<Shared>,
-    inbox: Receiver<Got>,
+    inbox: Receiver<ReadOutcome>,
     /// The number that identifies this connection in the history file.
     pub number: u32,
     writes: u32,
@@ -37,7 +37,7 @@ struct Shared {
     /// The session's URL on that node.
     session: String,
     token: String,
-    frames: Sender<Got>,
+    frames: Sender<ReadOutcome>,
     stop: CancellationToken,
 }
 
@@ -97,15 +97,15 @@ impl HttpLink {
         self.writes += 1;
         let shared = Arc::clone(&self.shared);
         self.shared.spawn(async move {
-            let got = shared.request(what, body).await.unwrap_or(Got::Lost);
+            let got = shared.request(what, body).await.unwrap_or(ReadOutcome::Lost);
             let _ = shared.frames.send(got).await;
         });
     }
 }
 
 impl Connection for HttpLink {
-    async fn next(&mut self) -> Got {
-        self.inbox.recv().await.unwrap_or(Got::Lost)
+    async fn next(&mut self) -> ReadOutcome {
+        self.inbox.recv().await.unwrap_or(ReadOutcome::Lost)
     }
 
     fn ping(&mut self) {
@@ -115,7 +115,7 @@ impl Connection for HttpLink {
         let shared = Arc::clone(&self.shared);
         self.shared.spawn(async move {
             if Self::responds(&shared.run, &shared.base).await {
-                let _ = shared.frames.send(Got::Frame("{\"pong\":true}".into())).await;
+                let _ = shared.frames.send(ReadOutcome::Frame("{\"pong\":true}".into())).await;
             }
         });
     }
@@ -134,7 +134,7 @@ impl Shared {
         });
     }
 
-    async fn request(&self, what: &str, body: String) -> Option<Got> {
+    async fn request(&self, what: &str, body: String) -> Option<ReadOutcome> {
         let id = serde_json::from_str::<Id<'_>>(&body).map(|body| body.id.to_owned()).ok()?;
         let request = self.run.http.post(format!("{}/{what}", self.session)).bearer_auth(&self.token);
         let answer = request.header("content-type", "application/json").body(body).send().await.ok()?;
@@ -143,7 +143,7 @@ impl Shared {
         let text = answer.text().await.ok()?;
         let fields = text.trim().strip_prefix('{').unwrap_or("}");
         let comma = if fields.trim_start().starts_with('}') { "" } else { "," };
-        Some(Got::Frame(match good {
+        Some(ReadOutcome::Frame(match good {
             true if fields.contains("\"id\":") => format!("{{\"ack\":{{{fields}}}").into(),
             true => format!("{{\"ack\":{{\"id\":\"{id}\"{comma}{fields}}}").into(),
             false if fields.contains("\"status\":") => {
@@ -154,16 +154,16 @@ impl Shared {
         }))
     }
 
-    async fn poll(&self, mut from: u64) -> Got {
+    async fn poll(&self, mut from: u64) -> ReadOutcome {
         loop {
             let url = format!("{}/events?from={from}&wait={POLL_SECONDS}&limit=500", self.session);
             let request = self.run.http.get(url).bearer_auth(&self.token).timeout(POLL_WAIT);
-            let Ok(answer) = request.send().await else { return Got::Lost };
+            let Ok(answer) = request.send().await else { return ReadOutcome::Lost };
             if let Some(end) = ended(answer.status().as_u16()) {
                 return end;
             }
-            let Ok(text) = answer.text().await else { return Got::Lost };
-            let Ok(page) = serde_json::from_str::<Page<'_>>(&text) else { return Got::Lost };
+            let Ok(text) = answer.text().await else { return ReadOutcome::Lost };
+            let Ok(page) = serde_json::from_str::<Page<'_>>(&text) else { return ReadOutcome::Lost };
             for event in &page.events {
                 self.event(event.get()).await;
             }
@@ -175,11 +175,11 @@ impl Shared {
         }
     }
 
-    async fn stream(&self, from: u64) -> Got {
+    async fn stream(&self, from: u64) -> ReadOutcome {
         let url = format!("{}/events?from={from}", self.session);
         let request = self.run.http.get(url).bearer_auth(&self.token).timeout(Duration::MAX);
         let asked = request.header("accept", "text/event-stream").send();
-        let Ok(Ok(mut answer)) = timeout(LOAD_CONNECT_WAIT, asked).await else { return Got::Lost };
+        let Ok(Ok(mut answer)) = timeout(LOAD_CONNECT_WAIT, asked).await else { return ReadOutcome::Lost };
         if let Some(end) = ended(answer.status().as_u16()) {
             return end;
         }
@@ -200,16 +200,16 @@ impl Shared {
             }
             buffer.drain(..whole);
         }
-        Got::Lost
+        ReadOutcome::Lost
     }
 
     /// Reports that the node is stopping, with the frame that a WebSocket would get.
     async fn report_shutdown(&self) {
-        let _ = self.frames.send(Got::Frame("{\"resume\":{}}".into())).await;
+        let _ = self.frames.send(ReadOutcome::Frame("{\"resume\":{}}".into())).await;
     }
 
     async fn event(&self, json: &str) {
-        let _ = self.frames.send(Got::Frame(format!("{{\"event\":{json}}}").into())).await;
+        let _ = self.frames.send(ReadOutcome::Frame(format!("{{\"event\":{json}}}").into())).await;
     }
 }
 
@@ -219,11 +219,11 @@ struct Id<'a> {
 }
 
 /// How an HTTP status ends the stream, or `None` if it continues.
-fn ended(status: u16) -> Option<Got> {
+fn ended(status: u16) -> Option<ReadOutcome> {
     match status {
         200..=299 => None,
-        401 | 403 => Some(Got::Denied),
-        404 | 410 => Some(Got::Over),
-        _ => Some(Got::Lost),
+        401 | 403 => Some(ReadOutcome::Denied),
+        404 | 410 => Some(ReadOutcome::Over),
+        _ => Some(ReadOutcome::Lost),
     }
 }

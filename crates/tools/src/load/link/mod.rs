@@ -17,7 +17,7 @@ pub(super) use socket::SocketLink;
 
 /// The result of reading from a connection.
 #[derive(Debug)]
-pub(super) enum Got {
+pub(super) enum ReadOutcome {
     /// A text frame.
     Frame(Utf8Bytes),
     /// The connection failed: reconnect and resume.
@@ -53,7 +53,7 @@ impl ConnectFailure {
 /// The operations that a [`Monitor`] requires of a connection.
 pub(super) trait Connection {
     /// Sends what is queued, and returns the next frame. Cancel safe.
-    fn next(&mut self) -> impl Future<Output = Got> + Send;
+    fn next(&mut self) -> impl Future<Output = ReadOutcome> + Send;
     /// Requests a pong, which a node sends without using its store.
     fn ping(&mut self);
     /// How many requests that expect an acknowledgement were sent since the last call.
@@ -103,7 +103,7 @@ impl Link {
 }
 
 impl Connection for Link {
-    async fn next(&mut self) -> Got {
+    async fn next(&mut self) -> ReadOutcome {
         match self {
             Self::Socket(socket) => socket.next().await,
             Self::Http(http) => http.next().await,

@@ -12,7 +12,7 @@ use super::super::part::micros;
 use super::super::run::{Counts, Run};
 use super::watchdog::{Action, Received, Watchdog};
 use super::wire::Frame;
-use super::{ConnectFailure, Connection, Got};
+use super::{ConnectFailure, Connection, ReadOutcome};
 use crate::clock::Clock;
 use crate::history::Micros;
 
@@ -21,7 +21,7 @@ pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, ConnectFa
 
 /// Why [`Monitor::next`] returned.
 pub(in super::super) enum Turn<C> {
-    Got(Got),
+    Got(ReadOutcome),
     /// The caller should check its timers.
     Timer,
     /// Connect to the address at this offset from the current one, and pass the attempt to [`Monitor::race`].
@@ -145,7 +145,7 @@ impl<C: Connection> Monitor<C> {
                 self.tries += 1;
                 Turn::OpenSecond(offset)
             }
-            Some(Action::GiveUp) => Turn::Got(Got::Lost),
+            Some(Action::GiveUp) => Turn::Got(ReadOutcome::Lost),
         }
     }
 }

@@ -20,7 +20,7 @@ use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 use tokio_util::either::Either;
 
 use super::wire::{Op, json};
-use super::{ConnectFailure, Connection, Got};
+use super::{ConnectFailure, Connection, ReadOutcome};
 use holdfast_base::limits::LOAD_CONNECT_WAIT;
 
 /// The maximum number of frames to read before flushing queued writes. Delaying the flush sends the responses
@@ -106,20 +106,20 @@ impl SocketLink {
         Poll::Ready(Ok(()))
     }
 
-    fn poll_frame(&mut self, context: &mut Context<'_>) -> Poll<Got> {
+    fn poll_frame(&mut self, context: &mut Context<'_>) -> Poll<ReadOutcome> {
         loop {
             match ready!(self.stream.poll_next_unpin(context)) {
-                Some(Ok(Message::Text(text))) => return Poll::Ready(Got::Frame(text)),
+                Some(Ok(Message::Text(text))) => return Poll::Ready(ReadOutcome::Frame(text)),
                 Some(Ok(Message::Close(frame))) => return Poll::Ready(closed(frame.as_ref())),
                 Some(Ok(_)) => {}
-                Some(Err(_)) | None => return Poll::Ready(Got::Lost),
+                Some(Err(_)) | None => return Poll::Ready(ReadOutcome::Lost),
             }
         }
     }
 
     /// Reads the next frame, and flushes queued writes when there is nothing more to read. A blocked flush
     /// does not prevent reading.
-    fn poll_next(&mut self, context: &mut Context<'_>) -> Poll<Got> {
+    fn poll_next(&mut self, context: &mut Context<'_>) -> Poll<ReadOutcome> {
         let got = self.poll_frame(context);
         let Some(reads) = &mut self.unflushed_reads else { return got };
         *reads = reads.saturating_add(u32::from(got.is_ready()));
@@ -127,7 +127,7 @@ impl SocketLink {
             return got;
         }
         match self.poll_flush(context) {
-            Poll::Ready(Err(_)) if got.is_pending() => Poll::Ready(Got::Lost),
+            Poll::Ready(Err(_)) if got.is_pending() => Poll::Ready(ReadOutcome::Lost),
             Poll::Ready(_) | Poll::Pending => got,
         }
     }
@@ -143,7 +143,7 @@ impl SocketLink {
 }
 
 impl Connection for SocketLink {
-    fn next(&mut self) -> impl Future<Output = Got> + Send {
+    fn next(&mut self) -> impl Future<Output = ReadOutcome> + Send {
         poll_fn(|context| self.poll_next(context))
     }
 
@@ -156,10 +156,10 @@ impl Connection for SocketLink {
     }
 }
 
-fn closed(frame: Option<&CloseFrame>) -> Got {
+fn closed(frame: Option<&CloseFrame>) -> ReadOutcome {
     match frame.map(|frame| u16::from(frame.code)) {
-        Some(4001) => Got::Denied,
-        Some(4002) => Got::Over,
-        _ => Got::Lost,
+        Some(4001) => ReadOutcome::Denied,
+        Some(4002) => ReadOutcome::Over,
+        _ => ReadOutcome::Lost,
     }
 }

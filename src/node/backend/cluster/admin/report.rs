@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_cluster::Status;
-use holdfast_cluster::ownership::{self, Holding, Incarnation, Map, NodeName, State};
-use holdfast_core::shard::takeovers::{SeenTakeover, What, reason};
+use holdfast_cluster::ownership::{self, Incarnation, Map, NodeName, ShardOwnership, State};
+use holdfast_core::shard::takeovers::{SeenTakeover, TakeoverKind, reason};
 
 use crate::node::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
 
@@ -82,7 +82,7 @@ fn mapped_node(map: &Map, node: &ownership::Node) -> Node {
 
 fn shards(map: &Map) -> Vec<Shard> {
     let name = |owner: Incarnation| map.incarnations().get(&owner).map(|record| record.node.0.clone());
-    let shard = |(shard, Holding { owner, epoch }): (ownership::Shard, Holding)| Shard {
+    let shard = |(shard, ShardOwnership { owner, epoch }): (ownership::Shard, ShardOwnership)| Shard {
         shard: shard.0,
         owner: owner.and_then(name),
         epoch: epoch.to_string(),
@@ -114,8 +114,8 @@ fn takeover(entry: &SeenTakeover) -> Takeover {
     phases.sort_by_key(|(_, elapsed)| *elapsed);
     Takeover {
         what: match entry.what {
-            What::Takeover => "takeover",
-            What::HandOver => "hand_over",
+            TakeoverKind::Takeover => "takeover",
+            TakeoverKind::HandOver => "hand_over",
         }
         .to_owned(),
         node: entry.node.0.clone(),

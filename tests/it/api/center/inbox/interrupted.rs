@@ -15,7 +15,7 @@ use holdfast::session::input::{Act, ActRequest};
 use holdfast::session::{Rejection, email};
 use holdfast::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast::shard::api::{Principal, Receipt, RequestError};
-use holdfast::store::rows::doubles::{Fault, Faulty, Memory};
+use holdfast::store::rows::doubles::{Fault, FaultyRows, Memory};
 use holdfast::types::{AgentId, MessageId, SessionId, Time};
 use serde_json::{Value, json};
 
@@ -43,13 +43,13 @@ const START: Time = Time(1_800_000_000_000);
 struct Owner {
     api: Api,
     clock: Arc<Clock>,
-    store: Arc<Faulty<Memory>>,
+    store: Arc<FaultyRows<Memory>>,
 }
 
 impl Owner {
     async fn new() -> Self {
         let clock = Clock::starting(START);
-        let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
+        let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
         let api = Api::on(InProcess::start_on(clock.clone(), store.clone()).await, TABLES).await;
         Self { api, clock, store }
     }
@@ -71,7 +71,7 @@ impl Owner {
     /// A node on a copy of the store, which the old one's pending writes never reach.
     async fn successor(&self) -> Self {
         let clock = self.clock.clone();
-        let store = Arc::new(Faulty::new(self.store.inner.copy()));
+        let store = Arc::new(FaultyRows::new(self.store.inner.copy()));
         let node = InProcess::start_on(clock.clone(), store.clone()).await;
         let state = node.api();
         let router = node.shards.router.clone();

@@ -18,7 +18,7 @@ use crate::policy::{ApiState, Key};
 use crate::routes::RouteState;
 use crate::routes::gms::answer::Answer;
 use crate::routes::gms::chat::Chat;
-use crate::routes::gms::events::{self, Cast, Message};
+use crate::routes::gms::events::{self, Message, VisibleParties};
 use crate::routes::gms::form::Form;
 use crate::routes::gms::operations::{self, Operation};
 use crate::routes::gms::position;
@@ -214,7 +214,7 @@ async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: 
         }
         if !page.more {
             drop(page.events);
-            let subscription = Subscription { cast: Cast(page.voices), from, has_ended: false };
+            let subscription = Subscription { cast: VisibleParties(page.voices), from, has_ended: false };
             let follower = Follower::new(Arc::clone(state), chat.principal(), chat.session, page.next);
             return subscription.run(state, line, chat, follower).await;
         }
@@ -223,7 +223,7 @@ async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: 
 
 /// The state of a subscription that has sent all stored events and now forwards live events.
 struct Subscription {
-    cast: Cast,
+    cast: VisibleParties,
     from: u64,
     has_ended: bool,
 }

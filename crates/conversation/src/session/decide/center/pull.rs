@@ -9,7 +9,8 @@ use holdfast_config::center::StaffRole;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    Actor, AfterLeave, ConcludeReason, Demand, EventKind, LeaveReason, OfferEnd, Pull, PullReservation,
+    Actor, AfterLeave, CapacityDemand, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull,
+    PullReservation,
 };
 use crate::session::{Phase, Receipt, Rejection, Work};
 
@@ -48,7 +49,12 @@ impl DecisionBuilder<'_> {
             let Handover { to: agent, allowance, .. } = handover;
             let queue = self.queue_name();
             let weight = self.conversation_weight();
-            return Err(Rejection::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance })));
+            return Err(Rejection::NeedsCapacity(Box::new(CapacityDemand {
+                agent,
+                queue,
+                weight,
+                allowance,
+            })));
         };
         self.assign_directly(&caller.by_name(), handover, reservation)
     }

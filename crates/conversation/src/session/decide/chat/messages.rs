@@ -12,7 +12,7 @@ use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
 use crate::session::sanitize::is_shared;
 use crate::session::{
-    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Present, Rejection, Session,
+    Decision, DecisionContext, Draft, Ephemeral, MaskedParts, Phase, Presence, Present, Rejection, Session,
 };
 
 impl Session {
@@ -186,11 +186,11 @@ impl Caller<'_> {
     /// A decision with one event of the caller. A party that was away is back.
     fn emit(&self, audience: Audience, what: EventKind) -> Decision {
         let mut drafts = Vec::with_capacity(1);
-        drafts.push(Draft { by: self.by.clone(), audience, id: None, what, hidden: Hidden::default() });
+        drafts.push(Draft { by: self.by.clone(), audience, id: None, what, hidden: MaskedParts::default() });
         if let Some(here) = self.here.filter(|here| here.away.is_some()) {
             let what = EventKind::Back(here.party.id);
             let audience = here.party.audience;
-            let hidden = Hidden::default();
+            let hidden = MaskedParts::default();
             drafts.push(Draft { by: Actor::System, audience, id: None, what, hidden });
         }
         Decision { drafts, ..Decision::default() }

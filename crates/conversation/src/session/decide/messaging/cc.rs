@@ -11,7 +11,7 @@ use crate::session::decide::validate;
 use crate::session::email::{CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, addresses};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, DecisionContext, Draft, Hidden, Rejection, Session};
+use crate::session::{Decision, DecisionContext, Draft, MaskedParts, Rejection, Session};
 
 const INVALID: Rejection = Rejection::Malformed {
     field: "cc",
@@ -89,7 +89,7 @@ impl Session {
             audience: Audience::Staff,
             id: None,
             what,
-            hidden: Hidden::default(),
+            hidden: MaskedParts::default(),
         }))
     }
 

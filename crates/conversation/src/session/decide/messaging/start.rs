@@ -6,8 +6,8 @@ use holdfast_base::types::{AgentId, Audience, Time, Via};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, Correction, Demand, EventKind, InboxReason, OnDue, Parked, PullReservation, StartOnChannel,
-    StepState,
+    Actor, CapacityDemand, Correction, EventKind, InboxReason, OnDue, Parked, PullReservation,
+    StartOnChannel, StepState,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Phase, Rejection, Session};
@@ -105,7 +105,12 @@ impl DecisionBuilder<'_> {
             let agent = agent.clone();
             let queue = self.queue_name();
             let weight = self.conversation_weight();
-            return Err(Rejection::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance: 0 })));
+            return Err(Rejection::NeedsCapacity(Box::new(CapacityDemand {
+                agent,
+                queue,
+                weight,
+                allowance: 0,
+            })));
         };
         if self.now >= reserved.deadline {
             return Err(Rejection::NoOffer);

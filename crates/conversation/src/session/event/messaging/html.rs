@@ -1,6 +1,6 @@
 //! The HTML of a received email. Once submitted, it is never edited: whatever would have to change it removes it.
 
-use holdfast_base::masking::{Earlier, Masks};
+use holdfast_base::masking::{EarlierMessages, Masks};
 
 use super::{Envelope, HtmlOmitted};
 use crate::session::event::EventKind;
@@ -19,7 +19,7 @@ impl Envelope {
 
     /// Removes the HTML if a mask matches its probe, or if it has a value that is masked in the email's `text`,
     /// which may have a label that the HTML lacks.
-    pub(crate) fn check_html(&mut self, text: &str, masks: &Masks, earlier: &Earlier<'_>) {
+    pub(crate) fn check_html(&mut self, text: &str, masks: &Masks, earlier: &EarlierMessages<'_>) {
         let probe = std::mem::take(&mut self.probe);
         let hits = |text: &str| masks.hide_after(earlier, text).hits.len();
         let has_value = || {

@@ -19,7 +19,7 @@ pub enum Fault {
     Fail,
     /// It is stored, but its outcome is reported as unknown.
     LoseResponse,
-    /// It waits for [`Faulty::release`].
+    /// It waits for [`FaultyRows::release`].
     Hold,
 }
 
@@ -41,7 +41,7 @@ struct State {
 }
 
 /// One client's connection to a store.
-pub struct Faulty<R: ?Sized = dyn Rows> {
+pub struct FaultyRows<R: ?Sized = dyn Rows> {
     pub inner: Arc<R>,
     /// Faults apply only to batches in which a mutation matches this predicate.
     affects: fn(&Mutation) -> bool,
@@ -49,7 +49,7 @@ pub struct Faulty<R: ?Sized = dyn Rows> {
     held: watch::Sender<Vec<Batch>>,
 }
 
-impl<R: Rows + ?Sized> Faulty<R> {
+impl<R: Rows + ?Sized> FaultyRows<R> {
     /// Forwards every call to `inner` until a fault is set.
     pub fn new(inner: Arc<R>) -> Self {
         Self { inner, affects: |_| true, state: Mutex::default(), held: watch::Sender::default() }
@@ -150,7 +150,7 @@ impl<R: Rows + ?Sized> Faulty<R> {
     }
 }
 
-impl<R: Rows + ?Sized> Rows for Faulty<R> {
+impl<R: Rows + ?Sized> Rows for FaultyRows<R> {
     fn admits(&self) -> Option<WriteRejection> {
         if self.state.lock().is_full { Some(WriteRejection::Full) } else { self.inner.admits() }
     }

@@ -3,7 +3,7 @@
 mod faulty;
 mod memory;
 
-pub use faulty::{Fault, Faulty};
+pub use faulty::{Fault, FaultyRows};
 pub use memory::Memory;
 
 /// See [`super::tie_break`].

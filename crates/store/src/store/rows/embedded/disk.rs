@@ -17,9 +17,9 @@ pub const LOG: usize = 32 << 10;
 
 /// A seeded random number generator.
 #[derive(Clone, Debug)]
-pub struct Dice(u64);
+pub struct SeededRng(u64);
 
-impl Dice {
+impl SeededRng {
     /// The same seed gives the same numbers.
     pub fn new(seed: u64) -> Self {
         Self(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) ^ 0xD1B5_4A32_D192_ED03)
@@ -86,12 +86,12 @@ impl Bytes {
         }
     }
 
-    fn cut(&mut self, dice: &mut Dice) {
+    fn cut(&mut self, rng: &mut SeededRng) {
         for write in std::mem::take(&mut self.pending) {
-            match (dice.below(3), write) {
+            match (rng.below(3), write) {
                 (0, _) => {}
                 (1, Write::Data(at, data)) => {
-                    let sectors = data.chunks(SECTOR).enumerate().filter(|_| dice.one_in(2));
+                    let sectors = data.chunks(SECTOR).enumerate().filter(|_| rng.one_in(2));
                     for (i, sector) in sectors {
                         let at = at + (i * SECTOR) as u64;
                         Self::apply(&mut self.durable, &Write::Data(at, sector.to_vec()));
@@ -203,10 +203,10 @@ impl Disk {
     }
 
     /// Simulates a power failure, which keeps all synced data and a random subset of the unsynced data.
-    pub fn cut(&self, dice: &mut Dice) {
+    pub fn cut(&self, rng: &mut SeededRng) {
         let mut state = self.state.lock();
-        state.stores.iter_mut().for_each(|store| store.cut(dice));
-        state.log.cut(dice);
+        state.stores.iter_mut().for_each(|store| store.cut(rng));
+        state.log.cut(rng);
         state.left = u64::MAX;
         state.process += 1;
     }

@@ -15,7 +15,7 @@ use parking_lot::{Condvar, Mutex};
 use redb::{CursorError, CursorMut, Database, Durability, Error};
 
 use super::file::database;
-use super::memory::{Changes, Frozen};
+use super::memory::{Changes, FrozenLap};
 use super::rewrite::DraftSlot;
 use super::{OpenError, Shared, key, now};
 
@@ -28,14 +28,14 @@ pub(super) struct Handover {
 
 #[derive(Debug, Default)]
 struct State {
-    lap: Option<Arc<Frozen>>,
+    lap: Option<Arc<FrozenLap>>,
     /// A read failed, after which redb is unusable until it is reopened.
     needs_reopen: bool,
     closed: bool,
 }
 
 impl Handover {
-    pub(super) fn put(&self, lap: Arc<Frozen>) {
+    pub(super) fn put(&self, lap: Arc<FrozenLap>) {
         let before = self.state.lock().lap.replace(lap);
         assert!(before.is_none(), "the previous lap must be flushed before the next is handed over");
         self.changed.notify_all();
@@ -88,7 +88,7 @@ impl Handover {
 }
 
 enum Task {
-    Flush(Arc<Frozen>),
+    Flush(Arc<FrozenLap>),
     Reopen,
 }
 
@@ -113,7 +113,7 @@ pub(super) fn step_or_close(shared: &Shared) -> bool {
     on
 }
 
-fn flush_until_stored(shared: &Shared, lap: &Frozen, draft: &mut DraftSlot) -> bool {
+fn flush_until_stored(shared: &Shared, lap: &FrozenLap, draft: &mut DraftSlot) -> bool {
     let began = now();
     let mut outage = None;
     while let Err(error) = flush(shared, lap) {
@@ -136,7 +136,7 @@ fn flush_until_stored(shared: &Shared, lap: &Frozen, draft: &mut DraftSlot) -> b
     true
 }
 
-fn flush(shared: &Shared, lap: &Frozen) -> Result<(), Error> {
+fn flush(shared: &Shared, lap: &FrozenLap) -> Result<(), Error> {
     let guard = shared.database.read();
     write(guard.as_ref().ok_or(Error::DatabaseClosed)?, &lap.changes, lap.lap)
 }

@@ -20,7 +20,7 @@ pub(super) type Changes = BTreeMap<Bytes, Option<Bytes>>;
 
 /// The changes of a finished lap of the log.
 #[derive(Debug)]
-pub(super) struct Frozen {
+pub(super) struct FrozenLap {
     pub(super) changes: Changes,
     pub(super) lap: u64,
     pub(super) half: Half,
@@ -30,7 +30,7 @@ pub(super) struct Frozen {
 #[derive(Debug, Default)]
 pub(super) struct Layers {
     pub(super) active: Changes,
-    pub(super) flushing: Option<Arc<Frozen>>,
+    pub(super) flushing: Option<Arc<FrozenLap>>,
 }
 
 /// A snapshot of the database.

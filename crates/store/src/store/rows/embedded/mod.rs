@@ -21,7 +21,7 @@ use tokio::sync::oneshot;
 
 use self::file::directory::Directory;
 use self::file::wal::Wal;
-use self::file::{Guarded, database};
+use self::file::{FailStopBackend, database};
 use self::flusher::Handover;
 use self::group::{Job, weigh};
 use self::memory::{Changes, Layers};
@@ -52,8 +52,8 @@ mod writer;
 mod tests;
 
 pub use self::file::compact::{CompactError, Compacted, compact};
-pub use self::file::untouched::{ScannedRow, Untouched};
-pub use self::file::{Die, EXIT_STORE_FAILED, Place, die};
+pub use self::file::untouched::{ReadOnlyStore, ScannedRow};
+pub use self::file::{EXIT_STORE_FAILED, FatalHandler, Place, die};
 pub use self::rewrite::RewriteError;
 pub use self::stats::{COMMIT_BUCKETS_MICROS, Stats};
 
@@ -69,7 +69,7 @@ pub struct Options {
     /// Reader threads.
     pub readers: usize,
     /// The fatal error handler.
-    pub die: Die,
+    pub die: FatalHandler,
     /// Starts no threads, so that a test can run the writer, flusher and readers step by step.
     #[cfg(test)]
     pub(crate) by_hand: bool,
@@ -251,8 +251,8 @@ impl Shared {
         catch_up().map_err(|e| database::explain_any(&self.place.name(), &e))
     }
 
-    fn guarded(&self, inner: Box<dyn StorageBackend>) -> Guarded {
-        Guarded { inner, die: self.options.die.clone() }
+    fn guarded(&self, inner: Box<dyn StorageBackend>) -> FailStopBackend {
+        FailStopBackend { inner, die: self.options.die.clone() }
     }
 
     /// Asks the flusher to reopen the database, which redb requires after a failed read.

@@ -16,8 +16,8 @@ use bytes::Bytes;
 use redb::{Database, Error, ReadableTable as _, ReadableTableMetadata};
 
 use super::file::database::{self, ROWS};
-use super::file::{Die, Guarded};
-use super::memory::Frozen;
+use super::file::{FailStopBackend, FatalHandler};
+use super::memory::FrozenLap;
 use super::{Embedded, OpenError, Shared, flusher, reader};
 use crate::store::rows::{Batch, Rows};
 
@@ -49,7 +49,7 @@ pub(super) struct Draft {
 
 impl Draft {
     /// Called by the flusher when the database has the lap, and before the writer can reuse its half.
-    pub(super) fn follow(&self, shared: &Shared, lap: &Frozen) -> Result<(), Error> {
+    pub(super) fn follow(&self, shared: &Shared, lap: &FrozenLap) -> Result<(), Error> {
         if shared.laps_to_wipe.load(Ordering::SeqCst) > 0 {
             lap.half.wipe()?;
             shared.laps_to_wipe.fetch_sub(1, Ordering::SeqCst);
@@ -106,7 +106,7 @@ impl Embedded {
     pub(super) fn replace_files(&self, progress: &mut dyn FnMut(u64, u64)) -> Result<(), RewriteError> {
         let shared = &self.shared;
         // A failed sync ends only the rewrite, until the draft is the database.
-        let armed = Arc::new(OnceLock::<Die>::new());
+        let armed = Arc::new(OnceLock::<FatalHandler>::new());
         let result = self.begin_draft(armed.clone()).and_then(|()| Ok(self.fill_draft(&armed, progress)?));
         if result.is_err() {
             let mut draft = shared.draft.lock();
@@ -119,11 +119,11 @@ impl Embedded {
         result
     }
 
-    fn begin_draft(&self, armed: Arc<OnceLock<Die>>) -> Result<(), RewriteError> {
+    fn begin_draft(&self, armed: Arc<OnceLock<FatalHandler>>) -> Result<(), RewriteError> {
         let shared = &self.shared;
         let mut draft = shared.draft.lock();
-        let die: Die = Arc::new(move |message| armed.get().into_iter().for_each(|die| die(message)));
-        let file = Guarded { inner: shared.place.create_draft().map_err(Error::from)?, die };
+        let die: FatalHandler = Arc::new(move |message| armed.get().into_iter().for_each(|die| die(message)));
+        let file = FailStopBackend { inner: shared.place.create_draft().map_err(Error::from)?, die };
         let database = database::open(file, &shared.place.name(), shared.options.cache_bytes)?;
         *draft = Some(Ok(Draft { database, copied_to: Bytes::new() }));
         // Two successive laps cover the whole log, and include every write so far.
@@ -131,7 +131,11 @@ impl Embedded {
         Ok(())
     }
 
-    fn fill_draft(&self, armed: &OnceLock<Die>, progress: &mut dyn FnMut(u64, u64)) -> Result<(), Error> {
+    fn fill_draft(
+        &self,
+        armed: &OnceLock<FatalHandler>,
+        progress: &mut dyn FnMut(u64, u64),
+    ) -> Result<(), Error> {
         let shared = &self.shared;
         while !*shared.closing.0.lock() {
             let mut slot = shared.draft.lock();

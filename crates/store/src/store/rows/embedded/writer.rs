@@ -12,7 +12,7 @@ use super::apply::{Budget, View};
 use super::file::space::Space;
 use super::file::wal::{Fit, Wal};
 use super::group::{Group, Job, Progress};
-use super::memory::{Changes, Frozen};
+use super::memory::{Changes, FrozenLap};
 use super::queue::{Taken, Weight};
 use super::{Shared, now, pace};
 use crate::store::rows::{FenceKey, Mutation, Table, WriteRejection, fences};
@@ -183,8 +183,8 @@ impl Writer {
         self.wait_for_flusher()
     }
 
-    fn freeze(&self, changes: Changes) -> Arc<Frozen> {
-        Arc::new(Frozen { changes, lap: self.wal.lap(), half: self.wal.half() })
+    fn freeze(&self, changes: Changes) -> Arc<FrozenLap> {
+        Arc::new(FrozenLap { changes, lap: self.wal.lap(), half: self.wal.half() })
     }
 
     fn wait_for_flusher(&self) -> Result<(), Ended> {

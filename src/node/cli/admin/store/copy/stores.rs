@@ -7,7 +7,7 @@ use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_store::runtime::SystemRuntime;
-use holdfast_store::store::rows::embedded::{self, Options, ScannedRow, Untouched};
+use holdfast_store::store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
 use holdfast_store::store::rows::{Rows, Table};
 use scylla::client::session::Session;
 use scylla::statement::Consistency;
@@ -23,7 +23,7 @@ const CONCURRENCY: usize = 8;
 
 /// A store whose tables can be listed.
 pub(super) enum Scanner {
-    Embedded(Untouched),
+    Embedded(ReadOnlyStore),
     Cassandra(Box<Session>, String),
 }
 
@@ -39,7 +39,7 @@ impl Scanner {
     /// Also returns the store, without decryption.
     pub async fn open(settings: &Settings) -> anyhow::Result<(Self, Arc<dyn Rows>)> {
         if settings.store.kind == StoreKind::Embedded {
-            let store = Untouched::open(&settings.store.directory)?;
+            let store = ReadOnlyStore::open(&settings.store.directory)?;
             let rows = store.0.clone();
             return Ok((Self::Embedded(store), rows));
         }

@@ -5,8 +5,8 @@ use holdfast_config::center::StaffRole;
 
 use crate::session::decide::{Caller, DecisionBuilder, validate};
 use crate::session::event::{
-    Actor, Consult, ConsultAccepted, ConsultEnd, ConsultOfferEnded, ConsultOffered, ConsultRequested,
-    ConsultTarget, Demand, EventKind, OfferEnd,
+    Actor, CapacityDemand, Consult, ConsultAccepted, ConsultEnd, ConsultOfferEnded, ConsultOffered,
+    ConsultRequested, ConsultTarget, EventKind, OfferEnd,
 };
 use crate::session::input::ReservationReply;
 use crate::session::{OpenConsult, Phase, Receipt, Rejection};
@@ -41,7 +41,8 @@ impl DecisionBuilder<'_> {
         let queues = &self.rules.center.queues;
         let (priority, wait) = match &consult.target {
             ConsultTarget::Agent(agent) if !consult.checked => {
-                let demand = Demand { agent: agent.clone(), queue: self.queue_name(), weight, allowance: 0 };
+                let demand =
+                    CapacityDemand { agent: agent.clone(), queue: self.queue_name(), weight, allowance: 0 };
                 return Err(Rejection::NeedsCapacity(Box::new(demand)));
             }
             ConsultTarget::Agent(_) => {

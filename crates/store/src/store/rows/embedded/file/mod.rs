@@ -22,11 +22,11 @@ pub(super) mod wal;
 pub const EXIT_STORE_FAILED: i32 = 70;
 
 /// The fatal error handler. It terminates the process, except in tests.
-pub type Die = Arc<dyn Fn(&str) + Send + Sync>;
+pub type FatalHandler = Arc<dyn Fn(&str) + Send + Sync>;
 
 /// The default handler: prints the message and exits with [`EXIT_STORE_FAILED`], without running destructors.
 #[must_use]
-pub fn die() -> Die {
+pub fn die() -> FatalHandler {
     Arc::new(|message| {
         let _ = writeln!(io::stderr(), "holdfast: fatal store error, exiting: {message}");
         std::process::exit(EXIT_STORE_FAILED);
@@ -90,18 +90,18 @@ pub trait Place: fmt::Debug + Send + Sync + 'static {
 }
 
 /// A backend whose failed sync ends the process.
-pub(super) struct Guarded {
+pub(super) struct FailStopBackend {
     pub(super) inner: Box<dyn StorageBackend>,
-    pub(super) die: Die,
+    pub(super) die: FatalHandler,
 }
 
-impl fmt::Debug for Guarded {
+impl fmt::Debug for FailStopBackend {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Guarded").field(&self.inner).finish()
+        f.debug_tuple("FailStopBackend").field(&self.inner).finish()
     }
 }
 
-impl StorageBackend for Guarded {
+impl StorageBackend for FailStopBackend {
     fn len(&self) -> Result<u64, BackendError> {
         self.inner.len()
     }

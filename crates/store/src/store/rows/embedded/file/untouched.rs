@@ -34,9 +34,9 @@ pub struct ScannedRow {
 
 /// An embedded store whose files stay unchanged. No node can start on it while it is open.
 #[derive(Debug)]
-pub struct Untouched(pub Arc<Embedded>);
+pub struct ReadOnlyStore(pub Arc<Embedded>);
 
-impl Untouched {
+impl ReadOnlyStore {
     /// Opens the store in `dir`.
     ///
     /// # Errors

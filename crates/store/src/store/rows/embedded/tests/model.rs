@@ -5,7 +5,7 @@ use std::ops::Bound;
 
 use bytes::Bytes;
 
-use super::disk::{Dice, Disk};
+use super::disk::{Disk, SeededRng};
 use super::powercut::options;
 use super::*;
 use crate::store::rows::contract::{delete_at, put, whole};
@@ -36,20 +36,20 @@ fn expected(model: &Model, slice: &Slice) -> Page {
     page
 }
 
-fn key(dice: &mut Dice) -> Bytes {
-    let length = 1 + dice.index(2);
-    (0..length).map(|_| u8::try_from(dice.below(16)).unwrap()).collect()
+fn key(rng: &mut SeededRng) -> Bytes {
+    let length = 1 + rng.index(2);
+    (0..length).map(|_| u8::try_from(rng.below(16)).unwrap()).collect()
 }
 
-async fn write(fixture: &Fixture, model: &mut Model, dice: &mut Dice, partition: &Bytes) {
+async fn write(fixture: &Fixture, model: &mut Model, rng: &mut SeededRng, partition: &Bytes) {
     let mut mutations = Vec::new();
-    for _ in 0..=dice.below(8) {
-        let key = key(dice);
-        if dice.one_in(2) {
+    for _ in 0..=rng.below(8) {
+        let key = key(rng);
+        if rng.one_in(2) {
             model.remove(&key[..]);
             mutations.push(delete_at(Table::Journal, partition, &key, 1));
         } else {
-            let value = vec![u8::try_from(dice.below(256)).unwrap(); dice.index(300)];
+            let value = vec![u8::try_from(rng.below(256)).unwrap(); rng.index(300)];
             mutations.push(put(Table::Journal, partition, &key, &value));
             model.insert(key.to_vec(), value);
         }
@@ -60,19 +60,19 @@ async fn write(fixture: &Fixture, model: &mut Model, dice: &mut Dice, partition:
 #[tokio::test]
 async fn reads_match_an_in_memory_model() {
     for seed in 0..6 {
-        let mut dice = Dice::new(seed);
+        let mut rng = SeededRng::new(seed);
         let store = open_at(Box::new(Disk::new()), options()).unwrap();
         let fixture = fixture(&store);
         let partition = Bytes::from_static(b"p");
         let mut model = Model::new();
         for step in 0..500 {
-            write(&fixture, &mut model, &mut dice, &partition).await;
+            write(&fixture, &mut model, &mut rng, &partition).await;
             let slice = Slice {
-                from: if dice.one_in(2) { key(&mut dice) } else { Bytes::new() },
-                to: dice.one_in(2).then(|| key(&mut dice)),
-                limit: 1 + dice.index(20),
-                bytes: 1 + dice.index(4_000),
-                reverse: dice.one_in(2),
+                from: if rng.one_in(2) { key(&mut rng) } else { Bytes::new() },
+                to: rng.one_in(2).then(|| key(&mut rng)),
+                limit: 1 + rng.index(20),
+                bytes: 1 + rng.index(4_000),
+                reverse: rng.one_in(2),
                 ..whole(Table::Journal, &partition)
             };
             let page = fixture.read(slice.clone()).await;

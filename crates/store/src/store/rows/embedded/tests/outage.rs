@@ -39,7 +39,7 @@ async fn a_failed_sync_ends_the_process() {
     let disk = Disk::new();
     let deaths = Arc::new(AtomicUsize::new(0));
     let count = deaths.clone();
-    let die: super::super::Die = Arc::new(move |_| {
+    let die: super::super::FatalHandler = Arc::new(move |_| {
         count.fetch_add(1, Ordering::Relaxed);
     });
     let store = open_at(Box::new(disk.clone()), Options { die, ..options() }).unwrap();

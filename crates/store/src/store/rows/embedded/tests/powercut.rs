@@ -8,7 +8,7 @@ use std::sync::Arc;
 use futures_util::FutureExt;
 use parking_lot::Mutex;
 
-use super::disk::{Dice, Disk};
+use super::disk::{Disk, SeededRng};
 use super::history::{At, History, Sent};
 use crate::store::rows::contract::{delete_at, put_at, whole};
 use crate::store::rows::embedded::writer::{Step, Writer};
@@ -29,7 +29,7 @@ type Shown = (Table, u8, BTreeMap<u8, u64>);
 
 struct Run {
     disk: Disk,
-    dice: Dice,
+    rng: SeededRng,
     history: History,
     /// Incremented for each write, and used as both the row's value and its timestamp.
     clock: u64,
@@ -48,7 +48,7 @@ impl Run {
     fn new(seed: u64) -> Self {
         Self {
             disk: Disk::new(),
-            dice: Dice::new(seed),
+            rng: SeededRng::new(seed),
             history: History::default(),
             clock: 0,
             acked: 0,
@@ -73,7 +73,7 @@ impl Run {
 
     /// Runs one process until it dies, and verifies what the next one recovers.
     fn round(&mut self) -> Result<(), String> {
-        let accesses = 1 + self.dice.below(120);
+        let accesses = 1 + self.rng.below(120);
         self.disk.die_in(accesses);
         if let Some(mut process) = self.start()? {
             self.work(&mut process)?;
@@ -81,8 +81,8 @@ impl Run {
         self.crash();
         let process = loop {
             // Recovery itself may be interrupted, repeatedly.
-            if self.dice.one_in(4) {
-                self.disk.die_in(1 + self.dice.below(30));
+            if self.rng.one_in(4) {
+                self.disk.die_in(1 + self.rng.below(30));
             }
             match self.start()? {
                 Some(process) => break process,
@@ -96,17 +96,17 @@ impl Run {
     }
 
     fn crash(&mut self) {
-        if self.dice.one_in(4) {
+        if self.rng.one_in(4) {
             return self.disk.kill();
         }
         self.cuts += 1;
-        self.disk.cut(&mut self.dice);
+        self.disk.cut(&mut self.rng);
     }
 
     fn work(&mut self, process: &mut Process) -> Result<(), String> {
         while !self.disk.dead() {
             let mut waiting = Waiting::new();
-            for _ in 0..=self.dice.below(6) {
+            for _ in 0..=self.rng.below(6) {
                 let (batch, sent) = self.batch();
                 waiting.push((process.store.write(batch), sent));
             }
@@ -115,14 +115,14 @@ impl Run {
             self.disk.peek(None);
             // Varies the flusher's speed. The writer also runs a flusher step itself instead of waiting for a
             // flush.
-            if self.dice.one_in(3) && !process.store.shared.handover.is_flushed() {
+            if self.rng.one_in(3) && !process.store.shared.handover.is_flushed() {
                 flusher::step_or_close(&process.store.shared);
             }
             for (table, partition, found) in std::mem::take(&mut *shown.lock()) {
                 self.history.shown(table, partition, &found)?;
             }
             self.collect(waiting, step)?;
-            if self.dice.one_in(3) && !self.disk.dead() {
+            if self.rng.one_in(3) && !self.disk.dead() {
                 self.verify_partition(process)?;
             }
         }
@@ -160,16 +160,16 @@ impl Run {
     }
 
     fn partition(&mut self) -> (Table, u8) {
-        (TABLES[self.dice.index(2)], u8::try_from(self.dice.below(PARTITIONS)).unwrap())
+        (TABLES[self.rng.index(2)], u8::try_from(self.rng.below(PARTITIONS)).unwrap())
     }
 
     fn batch(&mut self) -> (Batch, Vec<Sent>) {
         let mut mutations = Vec::new();
         let mut sent = Vec::new();
-        for _ in 0..=self.dice.below(3) {
+        for _ in 0..=self.rng.below(3) {
             let (table, partition) = self.partition();
-            let at = (table, partition, u8::try_from(self.dice.below(40)).unwrap());
-            match self.dice.below(20) {
+            let at = (table, partition, u8::try_from(self.rng.below(40)).unwrap());
+            match self.rng.below(20) {
                 0 => {
                     for key in self.history.keys(table, partition) {
                         sent.push(self.history.sent((table, partition, key), None));
@@ -185,7 +185,7 @@ impl Run {
 
     fn put(&mut self, at: At, mutations: &mut Vec<Mutation>) -> Sent {
         self.clock += 1;
-        let padding = if self.dice.one_in(30) { self.dice.below(20_000) } else { self.dice.below(400) };
+        let padding = if self.rng.one_in(30) { self.rng.below(20_000) } else { self.rng.below(400) };
         let mut value = self.clock.to_be_bytes().to_vec();
         value.resize(8 + usize::try_from(padding).unwrap(), 7);
         let stamped = (&value[..], i64::try_from(self.clock).unwrap());

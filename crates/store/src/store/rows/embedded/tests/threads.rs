@@ -6,7 +6,7 @@ use std::sync::atomic::AtomicU64;
 
 use futures_util::future::join_all;
 
-use super::disk::{Dice, Disk};
+use super::disk::{Disk, SeededRng};
 use super::history::History;
 use super::powercut::{options, values};
 use super::*;
@@ -44,11 +44,11 @@ impl Run {
         }
     }
 
-    async fn process(&self, dice: &mut Dice, rewrites: Option<&AtomicU64>) {
+    async fn process(&self, rng: &mut SeededRng, rewrites: Option<&AtomicU64>) {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         let death = Arc::new(tokio::sync::Notify::new());
         self.disk.on_death(death.clone());
-        self.disk.die_in(1 + dice.below(if rewrites.is_some() { 2_500 } else { 150 }));
+        self.disk.die_in(1 + rng.below(if rewrites.is_some() { 2_500 } else { 150 }));
         let writers = join_all((0..16).map(|writer| self.write(&store, writer)));
         let end = async {
             death.notified().await;
@@ -90,11 +90,11 @@ async fn power_failures_during_rewrites_lose_nothing() {
 
 async fn cut_repeatedly(seeds: u64, rewrites: Option<&AtomicU64>) {
     for seed in 0..seeds {
-        let mut dice = Dice::new(seed);
+        let mut rng = SeededRng::new(seed);
         let run = Run { disk: Disk::new(), history: RefCell::default(), clock: RefCell::default() };
         for _ in 0..5 {
-            run.process(&mut dice, rewrites).await;
-            run.disk.cut(&mut dice);
+            run.process(&mut rng, rewrites).await;
+            run.disk.cut(&mut rng);
             run.check_fence(seed).await;
             run.disk.kill();
         }
