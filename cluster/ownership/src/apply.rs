@@ -23,7 +23,7 @@ pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Rej
     match command {
         Command::Found { .. } => Err(Rejection::AlreadyFounded),
         Command::Join(what) => join(map, what, Incarnation(index)),
-        Command::Depose { incarnation, reason } => depose(map, *incarnation, *reason),
+        Command::Evict { incarnation, reason } => apply_eviction(map, *incarnation, *reason),
         Command::Release { shard, epoch, by, to } => {
             Ok(release(map, *shard, ShardOwnership { owner: Some(*by), epoch: *epoch }, *to))
         }
@@ -91,7 +91,7 @@ fn node_of(join: &Join, incarnation: Incarnation, mut joins: VecDeque<(super::No
     Node { incarnation, addresses, zone, level, joins }
 }
 
-fn depose(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Answer, Rejection> {
+fn apply_eviction(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Answer, Rejection> {
     match map.state(incarnation) {
         None => Err(Rejection::UnknownIncarnation),
         Some(State::Deposed | State::Gone) => Ok(Answer::Unchanged),

@@ -19,7 +19,7 @@ pub enum Command {
     /// Starts a new incarnation of a node, and evicts its previous one.
     Join(Join),
     /// Evicts an incarnation, and reassigns its shards to the nodes that are up.
-    Depose {
+    Evict {
         incarnation: Incarnation,
         /// For diagnostics only.
         reason: Reason,
@@ -141,7 +141,7 @@ impl fmt::Display for Command {
                 write!(f, "found generation {generation} of {shards} shards")
             }
             Self::Join(join) => write!(f, "join {}", join.node),
-            Self::Depose { incarnation, reason } => write!(f, "depose {incarnation}: {reason:?}"),
+            Self::Evict { incarnation, reason } => write!(f, "depose {incarnation}: {reason:?}"),
             Self::Release { shard, epoch, by, .. } => write!(f, "release {shard} at {epoch} by {by}"),
             Self::Fenced { incarnation } => write!(f, "fenced {incarnation}"),
             Self::Drain { incarnation } => write!(f, "drain {incarnation}"),

@@ -1,6 +1,6 @@
 //! The shard ownership [`Map`] and its state machine, [`apply()`]. It is deterministic (no I/O, clock or
 //! randomness, and ordered collections only), so every node that applies the same log holds the same map. It
-//! does not detect failures: [`Command::Depose`] reports them.
+//! does not detect failures: [`Command::Evict`] reports them.
 //!
 //! It has no workspace dependencies. Start at `apply.rs`.
 //!

@@ -106,7 +106,7 @@ pub struct Addresses {
     /// The port of node-to-node links, `host:port`.
     pub peer: String,
     /// The other listeners by name, such as `public`.
-    pub doors: BTreeMap<String, String>,
+    pub listeners: BTreeMap<String, String>,
 }
 
 impl Addresses {
@@ -114,7 +114,7 @@ impl Addresses {
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
         let short = |text: &String| text.len() <= limits::ADDRESS_BYTES_MAX;
-        let doors = self.doors.iter().all(|(name, at)| short(name) && short(at));
-        short(&self.peer) && self.doors.len() <= limits::LISTENERS_MAX && doors
+        let listeners = self.listeners.iter().all(|(name, at)| short(name) && short(at));
+        short(&self.peer) && self.listeners.len() <= limits::LISTENERS_MAX && listeners
     }
 }

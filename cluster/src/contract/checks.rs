@@ -112,11 +112,11 @@ pub async fn cut_off(fixture: &dyn Fixture) -> Option<Duration> {
         // An isolated leader must acknowledge nothing, even if it still considers itself the leader.
         let alone = fixture.member(leader).expect("the isolated leader should be running");
         let (owner, _) = held(&alone.map(), Shard(0));
-        let depose = Command::Depose {
+        let eviction = Command::Evict {
             incarnation: owner.expect("shard 0 should have an owner"),
             reason: Reason::Silent,
         };
-        let answer = alone.propose(depose, Duration::from_millis(300)).await;
+        let answer = alone.propose(eviction, Duration::from_millis(300)).await;
         assert!(answer.is_err(), "a proposal succeeded at an isolated member: {answer:?}");
         fixture.heal();
     })

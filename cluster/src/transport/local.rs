@@ -68,12 +68,12 @@ impl Network {
 
     /// Silently drops all traffic between two addresses.
     pub fn cut(&self, one: &str, other: &str) {
-        self.deafen(one, other);
-        self.deafen(other, one);
+        self.drop_one_way(one, other);
+        self.drop_one_way(other, one);
     }
 
     /// Drops the frames from `from` to `to`, but not the reverse. Neither can open a new pipe to the other.
-    pub fn deafen(&self, to: &str, from: &str) {
+    pub fn drop_one_way(&self, to: &str, from: &str) {
         let mut state = self.state.lock();
         state.cut.insert((from.to_owned(), to.to_owned()));
         state.cut.insert((to.to_owned(), from.to_owned()));

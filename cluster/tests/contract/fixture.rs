@@ -181,11 +181,11 @@ impl Members {
     }
 
     /// Drops all frames to a member. Its own frames still arrive over existing pipes.
-    pub fn deafen(&self, at: usize) {
+    pub fn drop_one_way(&self, at: usize) {
         let Wire::Local(network) = &self.wire else { panic!("this fixture does not support partitions") };
         let address = |at: usize| self.slots[at].address.lock().clone();
         for other in (0..self.slots.len()).filter(|other| *other != at) {
-            network.deafen(&address(at), &address(other));
+            network.drop_one_way(&address(at), &address(other));
         }
     }
 

@@ -49,7 +49,7 @@ async fn a_lost_voter_is_replaced_and_returns_as_a_learner() {
     members.until("there are 3 voters", || members.cluster(0).status().voters.len() == 3).await;
     members.close(2).await;
     let incarnation = members.cluster(0).map().map.nodes()[&name_of(2)].incarnation;
-    insist(&members, 0, &Command::Depose { incarnation, reason: Reason::PortRefuses }).await;
+    insist(&members, 0, &Command::Evict { incarnation, reason: Reason::PortRefuses }).await;
     let voters = || names(&members.cluster(0).status().voters);
     members.until("n3 replaces n2 as a voter", || voters() == ["n0", "n1", "n3"]).await;
     members.open(2).await;
@@ -72,7 +72,7 @@ async fn votes_move_to_the_electorate_even_from_the_leader_and_return_after_an_o
     members.until("the preferred nodes are the voters", || voters() == ["n1", "n2", "n3"]).await;
     members.close(3).await;
     let incarnation = members.cluster(1).map().map.nodes()[&name_of(3)].incarnation;
-    insist(&members, 1, &Command::Depose { incarnation, reason: Reason::PortRefuses }).await;
+    insist(&members, 1, &Command::Evict { incarnation, reason: Reason::PortRefuses }).await;
     members.until("n0 replaces n3 as a voter", || voters() == ["n0", "n1", "n2"]).await;
     members.open(3).await;
     insist(&members, 3, &join_of(3, 99)).await;
@@ -320,7 +320,7 @@ async fn a_disk_failure_stops_the_member_and_is_reported() {
 fn wide_join(nonce: u128) -> Command {
     let Command::Join(mut join) = join_of(0, nonce) else { unreachable!("`join_of` always returns a join") };
     let wide = |at| (format!("door{at}"), "x".repeat(250));
-    join.addresses.doors = (0..8).map(wide).collect();
+    join.addresses.listeners = (0..8).map(wide).collect();
     Command::Join(join)
 }
 
@@ -330,7 +330,7 @@ async fn a_member_that_receives_nothing_does_not_disrupt_the_leader() {
     let leader = led(&members).await;
     let (deaf, other) = ((leader + 1) % 3, (leader + 2) % 3);
     let term = members.cluster(leader).status().term;
-    members.deafen(deaf);
+    members.drop_one_way(deaf);
     // Keep proposing until the member that receives nothing has had several election timeouts.
     let began = Instant::now();
     let mut nonce = 0;

@@ -38,7 +38,7 @@ async fn a_zone_that_returns_gets_its_vote_back() {
     until_voters_are_in(&members, ["a", "b", "c"]).await;
     let incarnation = members.cluster(2).map().map.nodes()[&name_of(2)].incarnation;
     members.close(2).await;
-    insist(&members, 0, &Command::Depose { incarnation, reason: Reason::Silent }).await;
+    insist(&members, 0, &Command::Evict { incarnation, reason: Reason::Silent }).await;
     until_voters_are_in(&members, ["a", "b", "b"]).await;
     members.open(2).await;
     join(&members, 2, 99).await;

@@ -219,8 +219,8 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    fn command(&mut self, agent: usize, reservation: ReservationId, errand: ReservationCommand) {
-        let input = AgentInput::Errand { reservation, errand, missed: false };
+    fn command(&mut self, agent: usize, reservation: ReservationId, command: ReservationCommand) {
+        let input = AgentInput::Command { reservation, command, missed: false };
         self.journals[agent].input(&input, &self.center, self.now);
         self.announce(agent);
     }

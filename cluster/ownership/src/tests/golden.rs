@@ -12,7 +12,7 @@ fn commands() -> Vec<(&'static str, Command)> {
     let incarnation = Incarnation(300);
     let addresses = Addresses {
         peer: "h:7000".to_owned(),
-        doors: BTreeMap::from([("public".to_owned(), "h:8080".to_owned())]),
+        listeners: BTreeMap::from([("public".to_owned(), "h:8080".to_owned())]),
     };
     let (node, zone) = (NodeName::from("n1"), "east".to_owned());
     let (shard, epoch) = (Shard(255), Epoch::new(7, 9));
@@ -22,7 +22,7 @@ fn commands() -> Vec<(&'static str, Command)> {
             "join",
             Command::Join(Join { node: node.clone(), addresses, zone, level: 2, nonce: Nonce(u128::MAX) }),
         ),
-        ("depose", Command::Depose { incarnation, reason: Reason::Operator }),
+        ("depose", Command::Evict { incarnation, reason: Reason::Operator }),
         ("release", Command::Release { shard, epoch, by: incarnation, to: None }),
         ("release to", Command::Release { shard, epoch, by: incarnation, to: Some(Incarnation(301)) }),
         ("fenced", Command::Fenced { incarnation }),
@@ -40,7 +40,7 @@ fn map() -> Map {
     log.join("b");
     log.put(&Command::SetLevel { level: 2 }).unwrap();
     log.rebalance();
-    log.depose(a).unwrap();
+    log.evict(a).unwrap();
     log.put(&join("a", 77)).unwrap();
     log.put(&Command::Fenced { incarnation: a }).unwrap();
     log.map

@@ -35,8 +35,8 @@ impl Log {
         }
     }
 
-    fn depose(&mut self, incarnation: Incarnation) -> Result<Answer, Rejection> {
-        self.put(&Command::Depose { incarnation, reason: Reason::Silent })
+    fn evict(&mut self, incarnation: Incarnation) -> Result<Answer, Rejection> {
+        self.put(&Command::Evict { incarnation, reason: Reason::Silent })
     }
 
     fn release(&mut self, shard: Shard, to: Option<Incarnation>) -> Result<Answer, Rejection> {

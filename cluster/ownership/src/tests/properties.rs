@@ -24,7 +24,7 @@ fn command() -> impl Strategy<Value = Command> {
         // These nonces differ from those that `Log::join` uses. Otherwise, the map could treat a new join as
         // a retry, and return an evicted incarnation.
         6 => (0..NODES.len(), 1000..1030_u128).prop_map(|(node, nonce)| join(NODES[node], nonce)),
-        4 => number().prop_map(|incarnation| Command::Depose { incarnation, reason: Reason::Silent }),
+        4 => number().prop_map(|incarnation| Command::Evict { incarnation, reason: Reason::Silent }),
         4 => release,
         3 => number().prop_map(|incarnation| Command::Fenced { incarnation }),
         2 => number().prop_map(|incarnation| Command::Drain { incarnation }),
@@ -127,7 +127,7 @@ proptest! {
         log.join("a");
         log.rebalance();
         let incarnations: Vec<Incarnation> = log.map.in_state(State::Up).collect();
-        log.depose(incarnations[pick % incarnations.len()]).unwrap();
+        log.evict(incarnations[pick % incarnations.len()]).unwrap();
         if let Some((least, most)) = spread_of(&log.map) {
             prop_assert!(most - least <= 1, "{:?}", log.loads());
         }

@@ -64,8 +64,8 @@ fn the_shards_of_a_restarted_node_go_to_the_others() {
 fn shards_stay_unowned_until_a_node_joins() {
     let mut log = Log::bootstrapped(8);
     let a = log.join("a");
-    assert_eq!(log.depose(a), Ok(Answer::Done));
-    assert_eq!(log.depose(a), Ok(Answer::Unchanged));
+    assert_eq!(log.evict(a), Ok(Answer::Done));
+    assert_eq!(log.evict(a), Ok(Answer::Unchanged));
     assert!(log.map.shards().all(|(_, holding)| holding.owner.is_none()));
     let b = log.join("b");
     assert_eq!(log.map.owned_by(b).count(), 8);
@@ -115,7 +115,7 @@ fn a_fence_report_is_idempotent_and_requires_an_eviction() {
         log.put(&Command::Fenced { incarnation: Incarnation(99) }),
         Err(Rejection::UnknownIncarnation)
     );
-    log.depose(a).unwrap();
+    log.evict(a).unwrap();
     assert_eq!(log.map.unfenced().collect::<Vec<_>>(), [a]);
     assert_eq!(log.put(&fenced), Ok(Answer::Done));
     assert_eq!(log.put(&fenced), Ok(Answer::Unchanged));
@@ -152,7 +152,7 @@ fn a_node_is_forgotten_once_it_is_gone() {
     let a = log.join("a");
     let forget = Command::Forget { node: NodeName::from("a") };
     assert_eq!(log.put(&forget), Err(Rejection::NotGone));
-    log.depose(a).unwrap();
+    log.evict(a).unwrap();
     assert_eq!(log.put(&forget), Err(Rejection::NotGone));
     log.put(&Command::Fenced { incarnation: a }).unwrap();
     assert_eq!(log.put(&forget), Ok(Answer::Done));

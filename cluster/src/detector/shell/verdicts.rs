@@ -166,7 +166,7 @@ impl DetectorTask {
 
     fn count(&self, finding: &Finding) {
         match finding {
-            Finding::Depose { peer, reason } => {
+            Finding::Evict { peer, reason } => {
                 self.log_unreachable(peer, *reason);
                 self.counts.named[place(*reason)].fetch_add(1, Ordering::Relaxed);
             }

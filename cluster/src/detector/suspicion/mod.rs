@@ -66,7 +66,7 @@ impl Reason {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// This incarnation should be evicted.
-    Depose {
+    Evict {
         /// The suspect.
         peer: PeerId,
         /// The evidence.

@@ -119,6 +119,6 @@ impl Subject {
     /// Marks it as suspected.
     pub(super) fn suspect(&mut self, reason: Reason) -> Finding {
         self.suspected = Some(reason);
-        Finding::Depose { peer: self.peer.clone(), reason }
+        Finding::Evict { peer: self.peer.clone(), reason }
     }
 }

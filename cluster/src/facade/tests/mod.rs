@@ -62,14 +62,14 @@ async fn an_evicted_node_cannot_evict_others_until_it_rejoins() {
     let b = start(&network, "b").await;
     b.cluster.join(&[at("a")], WAIT).await.unwrap();
     let (first, second) = (begin(&a, 1).await, begin(&b, 2).await);
-    let depose = |incarnation| Command::Depose { incarnation, reason: Reason::Silent };
-    a.cluster.propose(depose(second), WAIT).await.unwrap();
-    b.cluster.propose(depose(first), WAIT).await.unwrap_err();
+    let eviction = |incarnation| Command::Evict { incarnation, reason: Reason::Silent };
+    a.cluster.propose(eviction(second), WAIT).await.unwrap();
+    b.cluster.propose(eviction(first), WAIT).await.unwrap_err();
     assert_eq!(a.cluster.map().map.state(first), Some(State::Up));
     // A node evicts itself before it rejoins, and might not know that it has already been evicted.
-    b.cluster.propose(depose(second), WAIT).await.unwrap();
+    b.cluster.propose(eviction(second), WAIT).await.unwrap();
     begin(&b, 3).await;
-    b.cluster.propose(depose(first), WAIT).await.unwrap();
+    b.cluster.propose(eviction(first), WAIT).await.unwrap();
 }
 
 #[tokio::test]

@@ -65,7 +65,7 @@ impl Fixture {
     fn down(mut self, name: &str) -> Self {
         let incarnation = self.map.nodes()[&NodeName::from(name)].incarnation;
         self.index += 1;
-        apply(&mut self.map, &Command::Depose { incarnation, reason: Reason::Silent }, self.index).unwrap();
+        apply(&mut self.map, &Command::Evict { incarnation, reason: Reason::Silent }, self.index).unwrap();
         self
     }
 

@@ -80,7 +80,7 @@ async fn respond((core, from): (&Core, Option<&NodeName>), request: Request) -> 
             let taken = core.raft().handle_transfer_leader(request).await;
             taken.map_or(Response::Stopped, |_| Response::Transfer)
         }
-        Request::Ask(LeaderRequest::Propose(Command::Depose { incarnation, .. }))
+        Request::Ask(LeaderRequest::Propose(Command::Evict { incarnation, .. }))
             if from.is_some_and(|from| is_evicted_and_targets_other(core, from, incarnation)) =>
         {
             Response::Leader(LeaderReply::Impossible("an evicted node cannot evict other nodes".to_owned()))

@@ -42,7 +42,7 @@ impl Connection {
     /// Holds a frame until its session has caught up. After a takeover sessions catch up one after another,
     /// and one with a waiting frame goes first.
     fn hold(&mut self, session: SessionId, text: Utf8Bytes) {
-        if self.watches.hurries(session) {
+        if self.watches.mark_awaited(session) {
             self.resubscribe(session);
             jobs::prioritize(&self.jobs, &self.state, self.peer.principal.clone(), session);
         }

@@ -150,7 +150,11 @@ fn a_watch_delivers_each_seq_once_and_watches_are_bounded() {
     assert!(watches.passes(SESSION, Seq(6), 1));
     assert!(!watches.passes(SESSION, Seq(6), 1));
     assert!(!watches.passes(SessionId([6; 16]), Seq(1), 1));
-    assert!(watches.hurries(SESSION) && !watches.hurries(SESSION) && !watches.hurries(SessionId([6; 16])));
+    assert!(
+        watches.mark_awaited(SESSION)
+            && !watches.mark_awaited(SESSION)
+            && !watches.mark_awaited(SessionId([6; 16]))
+    );
     for n in 0..WATCHES {
         let mut id = [0; 16];
         id[..8].copy_from_slice(&(n as u64).to_be_bytes());

@@ -85,7 +85,7 @@ impl Subscriptions {
     }
 
     /// Marks that a request is waiting for the session to catch up; `false` if it was already marked.
-    pub fn hurries(&mut self, session: SessionId) -> bool {
+    pub fn mark_awaited(&mut self, session: SessionId) -> bool {
         self.0.get_mut(&session).is_some_and(|watch| !std::mem::replace(&mut watch.hurried, true))
     }
 

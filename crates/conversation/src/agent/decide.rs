@@ -96,7 +96,7 @@ impl AgentDay {
         let id = match input {
             AgentInput::Request { id, .. } => Some(id.clone()),
             AgentInput::Reserve { .. }
-            | AgentInput::Errand { .. }
+            | AgentInput::Command { .. }
             | AgentInput::Invite { .. }
             | AgentInput::Alert(_)
             | AgentInput::Reply { .. }
@@ -120,8 +120,8 @@ impl AgentDay {
             return Err(AgentRejection::Ended);
         }
         match input {
-            AgentInput::Errand { reservation, errand, missed } => {
-                Ok(self.errand(*reservation, *errand, *missed, center, now))
+            AgentInput::Command { reservation, command, missed } => {
+                Ok(self.handle_command(*reservation, *command, *missed, center, now))
             }
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
@@ -215,21 +215,21 @@ impl AgentDay {
 
     /// Handles a session's command to engage or release a reservation. See the lower half of the table in
     /// [`crate::agent`].
-    fn errand(
+    fn handle_command(
         &self,
         id: ReservationId,
-        errand: ReservationCommand,
+        command: ReservationCommand,
         missed: bool,
         center: &Center,
         now: Time,
     ) -> (Vec<AgentEventKind>, AgentReceipt) {
-        let done = AgentReceipt::Answer(FromAgent::Done { reservation: id, errand });
+        let done = AgentReceipt::Answer(FromAgent::Done { reservation: id, command });
         let active = self.all.held.get(&id).map(|known| &known.held);
         let engage = || vec![AgentEventKind::Engaged { reservation: id }];
         let fits = |held: &Held| {
             !self.all.devices.is_empty() && self.load().admit_held(self.all.capacity, held).is_ok()
         };
-        match (errand, active, self.past(id)) {
+        match (command, active, self.past(id)) {
             (ReservationCommand::Engage, Some(held), _) if held.stage == Stage::Engaged => (Vec::new(), done),
             (ReservationCommand::Engage, Some(_), _) => (engage(), done),
             (ReservationCommand::Engage, None, Some(Past::Denied(held))) if fits(held) => (engage(), done),

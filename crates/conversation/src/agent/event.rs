@@ -195,7 +195,7 @@ pub enum AgentInput {
     /// The matchmaker's proposal. It is rejected if the agent is not ready or has no capacity.
     Reserve { reservation: ReservationId, session: SessionId, queue: String, deadline: Time, terms: Terms },
     /// A session's command. `missed` marks the release of an offer that timed out.
-    Errand { reservation: ReservationId, errand: ReservationCommand, missed: bool },
+    Command { reservation: ReservationId, command: ReservationCommand, missed: bool },
     /// A session invites this agent by name. A rejection is answered with `GaveUp`.
     Invite { session: SessionId, invitation: Invitation },
     /// A session alerts this agent. It is answered with `Absent` if no device is signed in.

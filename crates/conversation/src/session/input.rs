@@ -305,7 +305,7 @@ pub enum FromAgent {
     Left { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
     /// The agent's journal has executed and published a command.
     #[peer(4)]
-    Done { #[peer(2)] reservation: ReservationId, #[peer(6)] errand: ReservationCommand },
+    Done { #[peer(2)] reservation: ReservationId, #[peer(6)] command: ReservationCommand },
     /// The agent is signed out, and did not get the alert for this event. It needs no reply.
     #[peer(180)]
     Absent { #[peer(3)] agent: AgentId, #[peer(181)] alert: Seq },

@@ -249,7 +249,7 @@ impl Simulation {
             }
             self.env.coverage.see("an archived journal was still on the active list");
             for node in self.cluster.nodes().living() {
-                self.cluster.depose(&node.name, Reason::Silent);
+                self.cluster.evict(&node.name, Reason::Silent);
             }
             self.eventually(|| self.oracle.stale_rows(store).is_empty());
         }

@@ -66,7 +66,7 @@ impl Sites<'_> {
     }
 
     fn evict(&self, site: &str) {
-        self.nodes(site).iter().for_each(|name| self.cluster.depose(name, Reason::Silent));
+        self.nodes(site).iter().for_each(|name| self.cluster.evict(name, Reason::Silent));
     }
 }
 

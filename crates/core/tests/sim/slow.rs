@@ -75,10 +75,10 @@ fn a_store_that_is_slow_for_all_moves_no_shard() {
 #[test]
 fn a_node_that_was_evicted_twice_gets_no_shards_until_it_is_steady() {
     run(1, 3, 0, |nodes| {
-        nodes.cluster.depose("b", Reason::Silent);
+        nodes.cluster.evict("b", Reason::Silent);
         assert!(within(nodes.world, 2, || nodes.is_balanced()), "one eviction costs no shards");
         within(nodes.world, 4, || false);
-        nodes.cluster.depose("b", Reason::Silent);
+        nodes.cluster.evict("b", Reason::Silent);
         assert!(within(nodes.world, 2, || nodes.is_withdrawn("b")));
         assert!(!within(nodes.world, 7, || !nodes.is_withdrawn("b")));
         assert!(within(nodes.world, 8, || nodes.is_balanced()));
@@ -92,7 +92,7 @@ fn a_withdrawn_node_returns_when_the_others_are_lost() {
         assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
         for name in ["a", "c"] {
             nodes.cluster.kill(name);
-            nodes.cluster.depose(name, Reason::PortRefuses);
+            nodes.cluster.evict(name, Reason::PortRefuses);
         }
         assert!(within(nodes.world, 3, || nodes.shards("b") == usize::from(SHARDS)));
     });
@@ -124,7 +124,7 @@ fn of_several_slow_and_flapping_nodes_one_withdraws_at_a_time() {
                 assert!(!within(nodes.world, rng.between(2, 8), || draining() > 1), "seed {seed}");
                 let name = NAMES[rng.index(NAMES.len())];
                 match rng.below(3) {
-                    0 => nodes.cluster.depose(name, Reason::Silent),
+                    0 => nodes.cluster.evict(name, Reason::Silent),
                     1 => nodes.slow_down(name, rng.between(100, 550)),
                     _ => nodes.slow_down(name, 0),
                 }

@@ -143,7 +143,7 @@ impl<'a> Journal<'a> {
         };
         let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::Done };
         self.push(Actor::Staff(agent), Audience::Staff, concluded);
-        let settled = EventKind::Settled { reservation, errand: ReservationCommand::Release };
+        let settled = EventKind::Settled { reservation, command: ReservationCommand::Release };
         self.push(Actor::System, Audience::Nobody, settled);
     }
 

@@ -107,9 +107,10 @@ impl<'a> Simulation<'a> {
             return true;
         }
         let command = effects.iter().find_map(|effect| match *effect {
-            Effect::Reservation { ref agent, reservation, errand, missed } => {
-                Some((self.agent_index(agent)?, AgentInput::Errand { reservation, errand, missed }))
-            }
+            Effect::Reservation { ref agent, reservation, command: reservation_command, missed } => Some((
+                self.agent_index(agent)?,
+                AgentInput::Command { reservation, command: reservation_command, missed },
+            )),
             _ => None,
         });
         let Some((agent, command)) = command else { return false };

@@ -188,7 +188,7 @@ pub enum ToSession {
 pub enum ToAgent {
     Act(MessageId, AgentAct, Reply),
     /// A command from a session. The agent's journal sends its reply to that session.
-    Errand(SessionId, AgentInput),
+    Command(SessionId, AgentInput),
     /// The matchmaker's proposal to reserve the agent for a session. The agent's journal sends its reply to
     /// the matchmaker.
     Reserve(ReservationId, AgentInput),

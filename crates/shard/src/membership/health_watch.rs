@@ -114,6 +114,6 @@ impl HealthWatch {
     }
 
     async fn give_up(&self, incarnation: Incarnation) {
-        let _ = self.ownership_log.propose(Command::Depose { incarnation, reason: Reason::GaveUp }).await;
+        let _ = self.ownership_log.propose(Command::Evict { incarnation, reason: Reason::GaveUp }).await;
     }
 }

@@ -375,7 +375,7 @@ impl RunningIncarnation {
                 self.services.local_shards.shards_moved(with_matchmaker);
             }
             JobResult::Probed(reach, probe) => {
-                self.services.takeover_log.tell();
+                self.services.takeover_log.report();
                 if reach == StoreReachability::Silent {
                     self.services.health.lock().record_outage();
                 } else {

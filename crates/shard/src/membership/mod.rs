@@ -150,11 +150,11 @@ impl Membership {
                 EndReason::Deposed => self.deposed(incarnation),
                 EndReason::Failed => {
                     tracing::error!(%incarnation, "a shard worker failed; ending this incarnation and rejoining");
-                    self.depose(incarnation).await;
+                    self.evict(incarnation).await;
                 }
                 EndReason::Cut => {
                     tracing::error!(%incarnation, "the store responds to other nodes but not to this one; failing over its shards");
-                    self.depose(incarnation).await;
+                    self.evict(incarnation).await;
                 }
                 EndReason::Fenced => self.fenced().await,
             }
@@ -306,9 +306,9 @@ impl Membership {
     }
 
     /// Evicts this node's own incarnation, retrying until the map shows it (trace F7).
-    async fn depose(&self, incarnation: Incarnation) {
-        let depose = Command::Depose { incarnation, reason: Reason::GaveUp };
-        while let Err(error) = self.ownership_log.propose(depose.clone()).await {
+    async fn evict(&self, incarnation: Incarnation) {
+        let eviction = Command::Evict { incarnation, reason: Reason::GaveUp };
+        while let Err(error) = self.ownership_log.propose(eviction.clone()).await {
             if self.ownership_log.view().map.state(incarnation).is_some_and(|state| !state.owns()) {
                 return; // Another node has already evicted it.
             }

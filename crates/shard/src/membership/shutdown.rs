@@ -36,7 +36,7 @@ impl Shutdown {
         let of = rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
         futures_util::future::join_all(self.shards.iter().map(|shard| self.workers.stop(shard.0, within)))
             .await;
-        let deposed = ownership_log.propose(Command::Depose { incarnation, reason: Reason::Stopped }).await;
+        let deposed = ownership_log.propose(Command::Evict { incarnation, reason: Reason::Stopped }).await;
         if matches!(deposed, Ok(Answer::Done | Answer::Unchanged))
             && self.services.rows.fence(of).await.is_ok()
         {

@@ -54,7 +54,7 @@ impl TakeoverLog {
         book.saw(map, me, now);
         let settled = book.settled(now);
         drop(book);
-        settled.iter().for_each(tell);
+        settled.iter().for_each(report);
     }
 
     /// Records that a shard's fences are stored and its worker starts.
@@ -73,9 +73,9 @@ impl TakeoverLog {
     }
 
     /// Reports the entries that have completed or timed out since the last report.
-    pub fn tell(&self) {
+    pub fn report(&self) {
         let settled = self.book.lock().settled(self.now());
-        settled.iter().for_each(tell);
+        settled.iter().for_each(report);
     }
 
     fn now(&self) -> ClockReading {
@@ -84,7 +84,7 @@ impl TakeoverLog {
 }
 
 /// Records an entry's metrics, and logs it.
-fn tell(entry: &SeenTakeover) {
+fn report(entry: &SeenTakeover) {
     // Round to 0.1 ms, which is enough to compare phases.
     let millis = |phase: Option<Duration>| phase.map(|since| (since.as_secs_f64() * 1e4).round() / 10.0);
     let Phases { deposed, fenced, read, acknowledged } = entry.phases;

@@ -39,8 +39,8 @@ impl World {
         }
     }
 
-    fn depose(&mut self, incarnation: Incarnation) {
-        self.does(&Command::Depose { incarnation, reason: Reason::PortRefuses });
+    fn evict(&mut self, incarnation: Incarnation) {
+        self.does(&Command::Evict { incarnation, reason: Reason::PortRefuses });
     }
 
     fn give(&mut self, shard: Shard, to: Incarnation) {
@@ -82,7 +82,7 @@ fn a_takeover_has_all_its_phases() {
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     book.found(c, at(100));
-    world.depose(c);
+    world.evict(c);
     let lost = world.of(a).split_off(2);
     see(&mut book, &world, a, 103);
     let [(shard, epoch)] = lost[..] else { panic!("one of two shards comes here: {lost:?}") };
@@ -110,8 +110,8 @@ fn a_phase_ends_with_its_last_shard() {
     let (mut world, [a, b, c]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
-    world.depose(b);
-    world.depose(c);
+    world.evict(b);
+    world.evict(c);
     see(&mut book, &world, a, 10);
     let gained = world.of(a).split_off(2);
     assert_eq!(gained.len(), 4);
@@ -139,7 +139,7 @@ fn a_takeover_by_other_nodes_is_logged_immediately() {
     let (mut world, [_, b, _]) = World::three();
     let mut book = Takeovers::default();
     book.saw(&Arc::new(world.map.clone()), None, at(0));
-    world.depose(b);
+    world.evict(b);
     book.saw(&Arc::new(world.map.clone()), None, at(5));
     let logged = book.settled(at(5));
     assert_eq!(logged.len(), 1, "{logged:?}");
@@ -155,7 +155,7 @@ fn an_idle_takeover_is_logged_after_a_timeout() {
     let (mut world, [a, _, c]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
-    world.depose(c);
+    world.evict(c);
     see(&mut book, &world, a, 10);
     assert!(book.settled(at(limits::CHRONICLE_WAIT + 9)).is_empty());
     let logged = book.settled(at(limits::CHRONICLE_WAIT + 10));
@@ -219,7 +219,7 @@ fn a_withdrawn_suspicion_is_forgotten_and_the_log_is_bounded() {
         see(&mut book, &world, a, round * 100);
         book.found(incarnation, at(round * 100 + 1));
         book.withdrawn(incarnation);
-        world.depose(incarnation);
+        world.evict(incarnation);
         world.does(&Command::Fenced { incarnation });
         see(&mut book, &world, a, round * 100 + 50);
     }

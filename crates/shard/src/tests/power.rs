@@ -151,6 +151,6 @@ fn two_hundred_power_cuts_lose_nothing_acknowledged_or_shown() {
 
 #[test]
 fn a_disk_that_ignores_syncs_fails_the_test() {
-    let found = (0..SEEDS).find_map(|seed| run(seed, CUTS, |disk| disk.lie(true)).err());
+    let found = (0..SEEDS).find_map(|seed| run(seed, CUTS, |disk| disk.ignore_syncs(true)).err());
     println!("detected: {}", found.expect("expected data loss on a disk that ignores syncs"));
 }

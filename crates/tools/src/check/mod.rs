@@ -23,8 +23,8 @@ mod expect;
 mod figures;
 mod findings;
 mod gather;
-mod judge;
 mod model;
+mod rules;
 mod search;
 mod shrink;
 mod silence;
@@ -75,7 +75,7 @@ pub fn check(input: impl Read, expect: impl Into<Expect>) -> Result<Report, Read
     let mut run = gathered.finish();
     let mut findings = Findings::default();
     let expect = expect.into();
-    judge::judge(&mut run, &expect, &mut findings);
+    rules::check(&mut run, &expect, &mut findings);
     let figures = Figures::of(&run);
     let verdict = Verdict::of(&run, &findings, &figures, expect);
     Ok(Report { verdict, figures, findings: findings.into_shown() })

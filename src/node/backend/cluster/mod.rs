@@ -256,7 +256,7 @@ fn me(settings: &Settings, peer: String) -> Join {
     let listeners = listeners.map(|(name, listener)| (name.to_owned(), listener.address.to_string()));
     Join {
         node: NodeName::from(settings.node.name.as_str()),
-        addresses: Addresses { peer, doors: listeners.into() },
+        addresses: Addresses { peer, listeners: listeners.into() },
         zone: settings.node.zone.clone(),
         level: center::level::NEWEST,
         nonce: Nonce(0),

@@ -167,7 +167,7 @@ impl Watcher {
                 if *why == Suspected::Silent && !self.has_sites {
                     self.replace_if_leader(peer);
                 }
-                self.depose(Incarnation(*incarnation), *why);
+                self.evict(Incarnation(*incarnation), *why);
             }
         }
         self.proposing.lock().retain(|incarnation| {
@@ -180,7 +180,7 @@ impl Watcher {
         });
     }
 
-    fn depose(&self, incarnation: Incarnation, why: Suspected) {
+    fn evict(&self, incarnation: Incarnation, why: Suspected) {
         let reason = match why {
             Suspected::PortClosed => Reason::PortRefuses,
             Suspected::Unreachable => Reason::Unreachable,
@@ -195,13 +195,13 @@ impl Watcher {
             if yields {
                 sites::wait_unless_leader(&cluster, &*runtime).await;
             }
-            let depose = Command::Depose { incarnation, reason };
+            let eviction = Command::Evict { incarnation, reason };
             let within = Duration::from_millis(limits::PROPOSE_WITHIN);
             // Retry while the suspicion lasts, because no proposal can succeed until there is a leader.
             while is_suspected(&cluster, &verdicts.borrow_and_update(), incarnation)
                 && cluster.map().map.state(incarnation).is_some_and(State::owns)
             {
-                if let Err(error) = cluster.propose(depose.clone(), within).await {
+                if let Err(error) = cluster.propose(eviction.clone(), within).await {
                     tracing::warn!(incarnation = incarnation.0, %error, "could not evict a node yet");
                     runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
                 }
@@ -279,7 +279,7 @@ mod tests {
         assert!(needs_election(&story.map, &me, &a, Some(&leader)), "losing the leader triggers an election");
         assert!(!needs_election(&story.map, &me, &a, Some(&NodeName::from("b"))));
         assert!(!needs_election(&story.map, &me, &a, None));
-        story.commit(&Command::Depose { incarnation, reason: Reason::Stopped });
+        story.commit(&Command::Evict { incarnation, reason: Reason::Stopped });
         assert!(
             !needs_election(&story.map, &me, &a, Some(&leader)),
             "a leader that stops cleanly transfers its leadership, so no election is needed"
@@ -299,7 +299,7 @@ mod tests {
             !needs_election(&story.map, &me, &leader, Some(&name)),
             "a draining node must not start an election"
         );
-        story.commit(&Command::Depose { incarnation, reason: Reason::Stopped });
+        story.commit(&Command::Evict { incarnation, reason: Reason::Stopped });
         assert!(!needs_election(&story.map, &me, &leader, Some(&name)), "a departed node starts no election");
     }
 
@@ -315,7 +315,7 @@ mod tests {
         );
         story.commit(&Command::Drain { incarnation });
         assert!(is_active_incarnation(&story.map, &first), "a draining node is still active");
-        story.commit(&Command::Depose { incarnation, reason: Reason::Silent });
+        story.commit(&Command::Evict { incarnation, reason: Reason::Silent });
         assert!(!is_active_incarnation(&story.map, &first), "an evicted node is not active");
         let second = PeerId::new("a", story.join("a", 1).0);
         assert!(is_active_incarnation(&story.map, &second) && !is_active_incarnation(&story.map, &first));

@@ -244,7 +244,7 @@ mod tests {
         story.join("a", 1);
         let incarnation = story.join("b", 1);
         assert_eq!(due(&story.map, &BTreeSet::new()), []);
-        story.commit(&Command::Depose { incarnation, reason: Reason::Silent });
+        story.commit(&Command::Evict { incarnation, reason: Reason::Silent });
         assert_eq!(due(&story.map, &BTreeSet::new()), [(NodeName::from("b"), incarnation)]);
         assert_eq!(due(&story.map, &BTreeSet::from([incarnation])), []);
         story.join("b", 1);
@@ -257,7 +257,7 @@ mod tests {
         let incarnation = story.join("b", 1);
         story.join("a", 1);
         assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("b")));
-        story.commit(&Command::Depose { incarnation, reason: Reason::Silent });
+        story.commit(&Command::Evict { incarnation, reason: Reason::Silent });
         assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("a")));
         assert_eq!(oldest_in(&story.map, "west"), None);
     }

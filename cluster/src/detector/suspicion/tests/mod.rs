@@ -37,7 +37,7 @@ impl World {
     fn note(&mut self, findings: impl IntoIterator<Item = Finding>) {
         for finding in findings {
             match finding {
-                Finding::Depose { peer, reason } => self.suspected.push((self.now, peer.incarnation, reason)),
+                Finding::Evict { peer, reason } => self.suspected.push((self.now, peer.incarnation, reason)),
                 Finding::Withdraw { peer } => self.withdrawn.push(peer.incarnation),
             }
         }

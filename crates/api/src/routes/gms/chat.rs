@@ -124,7 +124,7 @@ impl Chat {
     }
 
     /// A response with the chat's current state and no events.
-    pub async fn standing(&self, state: &Arc<ApiState>) -> Result<Answer, Problem> {
+    pub async fn current_state(&self, state: &Arc<ApiState>) -> Result<Answer, Problem> {
         let summary = state.sessions().summary(self.principal(), self.session).await?;
         let chat_ended =
             summary.head.ended.is_some() || !summary.parties.iter().any(|party| party.id == self.party);

@@ -50,7 +50,7 @@ impl OfFile {
 /// The upload limits, as a synthetic event that is not part of the transcript.
 pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Problem> {
     let limits = files::limits(state, chat.principal(), chat.session).await?;
-    let mut answer = chat.standing(state).await?;
+    let mut answer = chat.current_state(state).await?;
     let last = position::seen(answer.next_position);
     answer.messages.push(VisibleParties::default().file_limits(
         last,
@@ -80,7 +80,7 @@ pub async fn perform(
         OfFile::Delete(seq) => {
             let id = key.id(state, None)?;
             files::remove(state, chat.principal(), chat.session, (seq, id)).await?;
-            Ok(chat.standing(state).await?.into_response())
+            Ok(chat.current_state(state).await?.into_response())
         }
     }
 }

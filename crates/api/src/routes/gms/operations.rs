@@ -253,7 +253,7 @@ fn custom(form: &Form) -> Notice {
 /// `None` returns the chat's state without events.
 async fn read(state: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Result<Answer, Problem> {
     match position.map(u64::try_from) {
-        None | Some(Ok(0)) => chat.standing(state).await,
+        None | Some(Ok(0)) => chat.current_state(state).await,
         Some(Ok(from)) => chat.read(state, from).await,
         Some(Err(_)) => chat.newest(state).await,
     }

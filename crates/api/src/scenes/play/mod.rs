@@ -256,8 +256,8 @@ impl<'a> Play<'a> {
         }
         for effect in self.session.effects() {
             match effect.what {
-                Effect::Reservation { reservation, errand, .. } => {
-                    self.input(&Input::Agent(FromAgent::Done { reservation, errand }))?;
+                Effect::Reservation { reservation, command, .. } => {
+                    self.input(&Input::Agent(FromAgent::Done { reservation, command }))?;
                 }
                 Effect::Invite { agent, invitation } => return self.offer_invitation(agent, invitation),
                 Effect::Outbound(asked) if self.last_outbound != Some(asked) => {

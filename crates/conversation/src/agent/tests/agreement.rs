@@ -187,8 +187,8 @@ impl Side for Stub {
             }
             (FromAgent::Left { .. }, _) => ReservationReply::NotHeld,
             (FromAgent::Absent { .. }, _) => ReservationReply::Noted,
-            (FromAgent::Done { errand, .. }, _) => {
-                self.outbox.remove(&(id, *errand));
+            (FromAgent::Done { command, .. }, _) => {
+                self.outbox.remove(&(id, *command));
                 ReservationReply::Noted
             }
         }
@@ -384,8 +384,8 @@ impl<S: Side> World<S> {
 
     fn pump_sessions(&mut self) {
         for (index, session) in self.sessions.iter().enumerate() {
-            for (id, errand) in session.outbox() {
-                let input = AgentInput::Errand { reservation: ReservationId(id), errand, missed: false };
+            for (id, command) in session.outbox() {
+                let input = AgentInput::Command { reservation: ReservationId(id), command, missed: false };
                 self.net.push(Message::ToAgent(input, index));
             }
         }

@@ -10,9 +10,9 @@ fn a_reservation_goes_from_reserved_to_free() {
     assert_eq!(play.wants(), "tell reserved 1, announce free 0 idle since 0");
     assert_eq!(play.replied(1, ReservationReply::Held), "Offered(1)");
     assert_eq!(play.wants(), "announce free 0 idle since 0");
-    assert_eq!(play.errand(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
+    assert_eq!(play.command(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
     play.at(9);
-    assert_eq!(play.errand(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
+    assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
     assert_eq!(play.wants(), "announce free 1 idle since 9");
 }
 
@@ -23,11 +23,11 @@ fn the_idle_time_restarts_at_an_assignment_and_while_an_offer_is_open() {
     play.reserve(1, 1);
     play.replied(1, ReservationReply::Held);
     assert_eq!(play.wants(), "announce free 1 idle since 5");
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.wants(), "announce free 2 idle since 0");
     play.reserve(2, 2);
     play.at(8);
-    play.errand(2, ReservationCommand::Engage);
+    play.command(2, ReservationCommand::Engage);
     assert_eq!(play.wants(), "announce free 1 idle since 8");
 }
 
@@ -49,7 +49,7 @@ fn a_duplicate_reservation_is_idempotent() {
     assert_eq!(play.reserve(1, 2), "refused: Conflict");
     play.ask(AgentAct::State { ready: false, reason: None });
     assert_eq!(play.reserve(1, 1), "-> reserved", "the reservation stays when the agent is not ready");
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.reserve(1, 1), "refused: Over");
 }
 
@@ -79,7 +79,7 @@ fn a_lower_capacity_keeps_existing_reservations_and_blocks_new_ones() {
     play.reserve(2, 2);
     assert_eq!(play.sign_in("desk", 1), "SignedIn(desk)");
     assert_eq!(play.day.held().len(), 2);
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.reserve(3, 3), "refused: AtCapacity");
 }
 
@@ -88,18 +88,18 @@ fn outdated_replies_and_commands_change_nothing() {
     let mut play = Play::ready(2);
     play.reserve(1, 1);
     play.replied(1, ReservationReply::Held);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     assert_eq!(play.replied(1, ReservationReply::Denied), "", "an old denial does not end a chat");
-    assert_eq!(play.errand(1, ReservationCommand::Engage), "-> done Engage");
-    play.errand(1, ReservationCommand::Release);
+    assert_eq!(play.command(1, ReservationCommand::Engage), "-> done Engage");
+    play.command(1, ReservationCommand::Release);
     assert_eq!(
-        play.errand(1, ReservationCommand::Engage),
+        play.command(1, ReservationCommand::Engage),
         "-> tell gave up 1",
         "the reservation has already ended"
     );
-    assert_eq!(play.errand(1, ReservationCommand::Release), "-> done Release");
+    assert_eq!(play.command(1, ReservationCommand::Release), "-> done Release");
     assert_eq!(
-        play.errand(99, ReservationCommand::Release),
+        play.command(99, ReservationCommand::Release),
         "-> done Release",
         "releasing an unknown reservation succeeds"
     );
@@ -111,21 +111,21 @@ fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.replied(1, ReservationReply::Denied);
-    assert_eq!(play.errand(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
+    assert_eq!(play.command(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
     assert_eq!(play.day.free(), 0);
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
 
     play.reserve(2, 2);
     play.replied(2, ReservationReply::Denied);
     play.reserve(3, 3);
     assert_eq!(
-        play.errand(2, ReservationCommand::Engage),
+        play.command(2, ReservationCommand::Engage),
         "-> tell gave up 2",
         "its capacity was reserved for another session"
     );
-    assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
-    assert_eq!(play.errand(2, ReservationCommand::Engage), "-> tell gave up 2", "the release is final");
-    assert_eq!(play.errand(77, ReservationCommand::Engage), "-> tell gave up 77", "an unknown reservation");
+    assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
+    assert_eq!(play.command(2, ReservationCommand::Engage), "-> tell gave up 2", "the release is final");
+    assert_eq!(play.command(77, ReservationCommand::Engage), "-> tell gave up 77", "an unknown reservation");
     assert_eq!(play.day.held().len(), 1);
 }
 
@@ -152,7 +152,7 @@ fn an_engaged_reservation_is_freed_when_its_session_is_lost() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.replied(1, ReservationReply::Held);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     play.presence.connected("desk", play.now);
     play.at(34);
     assert_eq!(
@@ -176,7 +176,7 @@ fn only_the_last_finished_reservations_are_remembered() {
     let count = u128::try_from(holdfast_base::limits::AGENT_PAST_MAX).unwrap() + 1;
     for id in 1..=count {
         play.reserve(id, 1);
-        play.errand(id, ReservationCommand::Release);
+        play.command(id, ReservationCommand::Release);
     }
     assert_eq!(play.day.save().past.len(), holdfast_base::limits::AGENT_PAST_MAX);
     assert_eq!(play.reserve(2, 1), "refused: Over");

@@ -168,7 +168,7 @@ impl Side for Chat {
 
     fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
         let errands = self.session.effects().into_iter().filter_map(|effect| match effect.what {
-            Effect::Reservation { reservation, errand, .. } => Some((reservation.0, errand)),
+            Effect::Reservation { reservation, command, .. } => Some((reservation.0, command)),
             _ => None,
         });
         errands.collect()

@@ -174,8 +174,8 @@ impl World {
         let session = self.session.session.id();
         for effect in self.session.session.effects() {
             let (agent, input) = match effect.what {
-                Effect::Reservation { agent, reservation, errand, missed } => {
-                    (agent, AgentInput::Errand { reservation, errand, missed })
+                Effect::Reservation { agent, reservation, command, missed } => {
+                    (agent, AgentInput::Command { reservation, command, missed })
                 }
                 Effect::Invite { agent, invitation } => (agent, AgentInput::Invite { session, invitation }),
                 _ => continue,

@@ -80,8 +80,8 @@ impl Play {
         match decision.receipt {
             AgentReceipt::Done => {}
             AgentReceipt::Reserved => text.push_str("-> reserved"),
-            AgentReceipt::Answer(FromAgent::Done { errand, .. }) => {
-                let _ = write!(text, "-> done {errand:?}");
+            AgentReceipt::Answer(FromAgent::Done { command, .. }) => {
+                let _ = write!(text, "-> done {command:?}");
             }
             AgentReceipt::Answer(other) => {
                 let _ = write!(text, "-> {}", describe(&other));
@@ -125,8 +125,8 @@ impl Play {
         self.put(&AgentInput::Reply { reservation: ReservationId(reservation), answer })
     }
 
-    fn errand(&mut self, reservation: u128, errand: ReservationCommand) -> String {
-        self.put(&AgentInput::Errand { reservation: ReservationId(reservation), errand, missed: false })
+    fn command(&mut self, reservation: u128, command: ReservationCommand) -> String {
+        self.put(&AgentInput::Command { reservation: ReservationId(reservation), command, missed: false })
     }
 
     fn clock(&mut self) -> String {

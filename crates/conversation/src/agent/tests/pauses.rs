@@ -13,8 +13,8 @@ fn play(missed_max: u32, cooldown: u64) -> Play {
 
 fn time_out(play: &mut Play, reservation: u128) -> String {
     let reservation = ReservationId(reservation);
-    let errand = ReservationCommand::Release;
-    play.put(&AgentInput::Errand { reservation, errand, missed: true })
+    let command = ReservationCommand::Release;
+    play.put(&AgentInput::Command { reservation, command, missed: true })
 }
 
 fn miss(play: &mut Play, reservation: u128) -> String {
@@ -28,7 +28,7 @@ fn consecutive_missed_offers_make_the_agent_not_ready() {
     miss(&mut play, 1);
     assert_eq!(time_out(&mut play, 1), "-> done Release", "a duplicate does not count");
     play.reserve(2, 1);
-    play.errand(2, ReservationCommand::Release);
+    play.command(2, ReservationCommand::Release);
     assert_eq!(play.day.state(), (true, None), "a decline neither counts nor resets");
     assert_eq!(miss(&mut play, 3), "Released(3, Session) NotReady -> done Release");
     assert_eq!(play.day.state(), (false, Some("no_answer")));
@@ -48,7 +48,7 @@ fn accepting_or_becoming_ready_resets_the_count() {
     let mut play = play(2, 0);
     miss(&mut play, 1);
     play.reserve(2, 2);
-    play.errand(2, ReservationCommand::Engage);
+    play.command(2, ReservationCommand::Engage);
     miss(&mut play, 3);
     assert!(play.day.state().0);
     miss(&mut play, 4);
@@ -74,12 +74,12 @@ fn consults_bots_and_queues_without_a_limit_never_make_an_agent_not_ready() {
 fn a_conclusion_pauses_offers_for_the_cooldown() {
     let mut play = play(0, 10_000);
     play.reserve(1, 1);
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.wants(), "announce free 2 idle since 0", "a decline starts none");
     play.reserve(2, 1);
-    play.errand(2, ReservationCommand::Engage);
+    play.command(2, ReservationCommand::Engage);
     play.at(5);
-    play.errand(2, ReservationCommand::Release);
+    play.command(2, ReservationCommand::Release);
     assert_eq!(play.wants(), "announce free 0 idle since 5");
     assert_eq!(play.reserve(3, 2), "refused: NotReady");
     assert_eq!(play.next_wake_second(), Some(15));

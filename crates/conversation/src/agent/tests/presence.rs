@@ -15,8 +15,8 @@ fn an_unopened_day_only_responds_to_commands_of_sessions() {
     };
     assert_eq!(play.sign_in("desk", 1), "refused: NotOpen");
     assert_eq!(play.reserve(1, 1), "refused: NotOpen");
-    assert_eq!(play.errand(1, ReservationCommand::Release), "-> done Release");
-    assert_eq!(play.errand(1, ReservationCommand::Engage), "-> tell gave up 1");
+    assert_eq!(play.command(1, ReservationCommand::Release), "-> done Release");
+    assert_eq!(play.command(1, ReservationCommand::Engage), "-> tell gave up 1");
     assert_eq!((play.wants(), play.clock()), (String::new(), String::new()));
 }
 
@@ -68,25 +68,25 @@ fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
         play.reserve(id, u8::try_from(id).unwrap());
     }
     play.replied(2, ReservationReply::Held);
-    play.errand(3, ReservationCommand::Engage);
+    play.command(3, ReservationCommand::Engage);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
     assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, tell left 3, gone");
     assert_eq!(play.replied(1, ReservationReply::Noted), "", "a release will follow");
     assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
-    assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
+    assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
     assert_eq!(play.wants(), "tell left 3, gone");
     assert_eq!(
-        play.errand(3, ReservationCommand::Release),
+        play.command(3, ReservationCommand::Release),
         "Released(3, Session) Ended(held 0) -> done Release"
     );
-    assert_eq!(play.errand(3, ReservationCommand::Release), "refused: Ended");
+    assert_eq!(play.command(3, ReservationCommand::Release), "refused: Ended");
 }
 
 #[test]
 fn chats_survive_a_lost_connection_and_another_devices_sign_out() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     play.sign_in("phone", 1);
     play.sign_out("phone");
     assert_eq!(play.wants(), "announce free 0 idle since 0");
@@ -104,7 +104,7 @@ fn chats_survive_a_lost_connection_and_another_devices_sign_out() {
 fn losing_a_queue_gives_up_its_offers_but_keeps_its_chats() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     play.reserve(2, 2);
     play.replied(2, ReservationReply::Held);
     let queues = vec!["other".into()];
@@ -117,7 +117,7 @@ fn losing_a_queue_gives_up_its_offers_but_keeps_its_chats() {
 fn an_agent_is_not_ready_after_signing_in_again() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     play.sign_out("desk");
     play.at(5);
     play.sign_in("desk", 2);
@@ -129,7 +129,7 @@ fn an_agent_is_not_ready_after_signing_in_again() {
 fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     play.presence.connected("desk", play.now);
     play.at(86_400);
     assert_eq!(play.clock(), "Ended(held 1)");
@@ -142,7 +142,7 @@ fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
         play.write(None, what);
     }
     assert_eq!(play.wants(), "rarely ask holds 1, announce free 2 idle since 86400");
-    assert_eq!(play.errand(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
+    assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
 }
 
 #[test]

@@ -39,7 +39,7 @@ fn capacity_is_counted_by_weight() {
     assert_eq!(play.offer(1, 1, 3), "Reserved(1) -> reserved");
     assert_eq!(play.offer(2, 2, 3), "refused: AtCapacity");
     assert_eq!(play.offer(3, 3, 2), "Reserved(3) -> reserved");
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.day.free(), 3);
 }
 
@@ -53,7 +53,7 @@ fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
     assert!(play.wants().starts_with("tell reserved 1, tell reserved 2"), "{}", play.wants());
     assert_eq!(play.invite(1, 1, 0), "", "a retry");
     assert_eq!(play.invite(5, 5, 0), "-> tell gave up 5");
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.invite(6, 6, 1), "-> tell gave up 6");
     play.sign_out("desk");
     assert_eq!(play.invite(7, 7, 0), "-> tell gave up 7");
@@ -81,12 +81,12 @@ fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
 fn a_warm_transfer_replaces_the_weight_of_its_consult() {
     let mut play = Play::ready(2);
     play.invite(1, 1, 1);
-    play.errand(1, ReservationCommand::Engage);
+    play.command(1, ReservationCommand::Engage);
     assert!(play.pull("heavy", 1, 3, 0).is_err());
     let id = play.pull("p", 1, 2, 0).unwrap();
-    play.errand(id, ReservationCommand::Engage);
+    play.command(id, ReservationCommand::Engage);
     assert_eq!(play.day.load().total(), 2);
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.day.load().total(), 2);
 }
 
@@ -96,7 +96,7 @@ fn the_allowance_applies_to_pulls_only() {
     play.offer(1, 1, 2);
     assert!(play.pull("p", 2, 2, 1).is_ok());
     assert_eq!(play.pull("q", 3, 2, 1), Err("refused: AtCapacity".into()));
-    play.errand(1, ReservationCommand::Release);
+    play.command(1, ReservationCommand::Release);
     assert_eq!(play.offer(2, 4, 1), "refused: AtCapacity");
 }
 
@@ -116,7 +116,7 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
         play.offer(id.into(), id, 1);
         play.replied(id.into(), ReservationReply::Held);
     }
-    play.errand(3, ReservationCommand::Engage);
+    play.command(3, ReservationCommand::Engage);
     assert_eq!(play.busy("call", Some(1), 10), "BusySet(call, 1)");
     assert_eq!(play.wants(), "tell gave up 2, announce free 0 idle since 3");
     assert_eq!(play.busy("call", None, 20), "BusySet(call, 3)");
@@ -165,7 +165,7 @@ enum Step {
     Invite(u8, u32),
     Pull(u8, u32, u32),
     Reply(u8, ReservationReply),
-    Errand(u8, ReservationCommand),
+    Command(u8, ReservationCommand),
     Busy(u8, u32),
     EndBusy(u8),
     Wait(u64),
@@ -185,7 +185,7 @@ fn step() -> impl Strategy<Value = Step> {
         3 => (session(), 0..2_u32).prop_map(|(session, weight)| Step::Invite(session, weight)),
         2 => (session(), 1..3_u32, 0..2_u32).prop_map(|(session, weight, extra)| Step::Pull(session, weight, extra)),
         3 => (any::<u8>(), reply).prop_map(|(at, reply)| Step::Reply(at, reply)),
-        6 => (any::<u8>(), command).prop_map(|(at, command)| Step::Errand(at, command)),
+        6 => (any::<u8>(), command).prop_map(|(at, command)| Step::Command(at, command)),
         1 => (0..2_u8, 1..6_u32).prop_map(|(work, weight)| Step::Busy(work, weight)),
         1 => (0..2_u8).prop_map(Step::EndBusy),
         1 => (1..20_u64).prop_map(Step::Wait),
@@ -220,7 +220,7 @@ fn run(play: &mut Play, known: &mut Vec<u128>, step: &Step) {
             play.pull(&id.to_string(), *session, *weight, *extra).err().unwrap_or_default()
         }
         Step::Reply(at, reply) => play.replied(earlier(at), *reply),
-        Step::Errand(at, command) => play.errand(earlier(at), *command),
+        Step::Command(at, command) => play.command(earlier(at), *command),
         Step::Busy(work, weight) => play.busy(&work.to_string(), Some(*weight), 30),
         Step::EndBusy(work) => play.ask(AgentAct::EndBusy { work: work.to_string() }),
         Step::Wait(seconds) => {

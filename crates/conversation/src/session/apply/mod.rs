@@ -60,8 +60,10 @@ impl Session {
                 self.apply_concluded(event, *reservation, agent)
             }
             EventKind::Transferred(target) => self.apply_transferred(target),
-            EventKind::Settled { reservation, errand } => {
-                self.line.outbox.retain(|entry| (entry.reservation, entry.errand) != (*reservation, *errand));
+            EventKind::Settled { reservation, command } => {
+                self.line
+                    .outbox
+                    .retain(|entry| (entry.reservation, entry.command) != (*reservation, *command));
             }
             EventKind::Action(action) => self.apply_action(event, action),
             EventKind::Disposition { code } => self.tally.disposition = Some(code.clone()),

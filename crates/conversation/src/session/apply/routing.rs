@@ -92,11 +92,11 @@ impl Session {
         event: &Event,
         reservation: ReservationId,
         agent: AgentId,
-        errand: ReservationCommand,
+        command: ReservationCommand,
     ) {
         self.line.outbox.retain(|entry| entry.reservation != reservation);
-        self.line.outbox.push(Entry { reservation, agent, errand, seq: event.seq, missed: false });
-        if errand == ReservationCommand::Release && !self.line.ended.contains(&reservation) {
+        self.line.outbox.push(Entry { reservation, agent, command, seq: event.seq, missed: false });
+        if command == ReservationCommand::Release && !self.line.ended.contains(&reservation) {
             if self.line.ended.len() >= limits::ENDED_RESERVATIONS {
                 self.line.ended.pop_front();
             }

@@ -27,7 +27,7 @@ pub enum Effect {
     Seek(Box<RoutingRequest>),
     /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::Done`].
     /// `missed` marks the release of an offer that timed out.
-    Reservation { agent: AgentId, reservation: ReservationId, errand: ReservationCommand, missed: bool },
+    Reservation { agent: AgentId, reservation: ReservationId, command: ReservationCommand, missed: bool },
     /// Reserve a named colleague for a consult. Their journal replies with `Reserved` or `GaveUp`.
     Invite { agent: AgentId, invitation: Invitation },
     /// Alert the agent in whose workbin the session woke. Their journal replies only with `Absent`.
@@ -64,7 +64,7 @@ impl Session {
             what: Effect::Reservation {
                 agent: entry.agent.clone(),
                 reservation: entry.reservation,
-                errand: entry.errand,
+                command: entry.command,
                 missed: entry.missed,
             },
         });
@@ -84,7 +84,7 @@ impl Session {
 
     /// The reservations whose release no agent's journal has confirmed.
     pub fn unconfirmed_releases(&self) -> impl Iterator<Item = (&AgentId, ReservationId)> {
-        let releases = self.line.outbox.iter().filter(|entry| entry.errand == ReservationCommand::Release);
+        let releases = self.line.outbox.iter().filter(|entry| entry.command == ReservationCommand::Release);
         releases.map(|entry| (&entry.agent, entry.reservation))
     }
 

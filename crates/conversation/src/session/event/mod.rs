@@ -166,7 +166,7 @@ pub enum EventKind {
     Stopped { #[store(12)] why: StopReason },
     /// An agent's journal acknowledged a command from the outbox. The audience is always `Nobody`.
     #[store(21)]
-    Settled { #[store(29)] reservation: ReservationId, #[store(33)] errand: ReservationCommand },
+    Settled { #[store(29)] reservation: ReservationId, #[store(33)] command: ReservationCommand },
     /// The content of the file that event `file` shared was deleted. Its notice remains.
     #[store(22)]
     FileGone { #[store(45)] file: Seq, #[store(12)] why: DeletionReason },

@@ -68,7 +68,7 @@ impl Session {
             let is_doubtful = bot.answer.is_some() && !self.has_lookup();
             let may_be_evaded = bot.requests.as_ref().is_some_and(|it| it.may_be_evaded(bot.answer));
             !rules.staffed
-                || self.was_told_to_wait()
+                || self.was_promised_reply()
                 || is_doubtful && (may_be_evaded || self.may_email_customer())
                 || is_closed()
         } else {
@@ -77,7 +77,7 @@ impl Session {
     }
 
     /// Whether the chat announced a later reply, and no person has sent one.
-    fn was_told_to_wait(&self) -> bool {
+    fn was_promised_reply(&self) -> bool {
         self.first_reply().is_none() && self.deferral().is_some_and(|why| why != Deferral::Reply)
     }
 
@@ -113,7 +113,7 @@ impl Session {
         };
         let wait = self.wait(service, trust).filter(|wait| wait.is_unanswered && self.has_asked(service));
         // After a promise, a choice or an address is a request to be contacted. A flow that closes has served it.
-        let wants_contact = if self.was_told_to_wait() {
+        let wants_contact = if self.was_promised_reply() {
             self.waits.has_request && self.channel().is_none() || self.may_email_customer()
         } else {
             is_promised && self.waits.has_request && why != CloseReason::Flow && self.may_email_customer()

@@ -86,7 +86,7 @@ pub(crate) struct Entry {
     #[store(2)]
     pub(crate) agent: AgentId,
     #[store(3)]
-    pub(crate) errand: ReservationCommand,
+    pub(crate) command: ReservationCommand,
     #[store(4)]
     pub(crate) seq: Seq,
     /// It releases an offer that timed out.

@@ -279,24 +279,24 @@ fn reservation_commands_wait_for_their_event_and_end_when_confirmed() {
     play.script("0:01 eve reserved\n 0:02 eve accepts");
     let assigned =
         play.events.iter().find(|event| matches!(event.what, EventKind::Assigned { .. })).unwrap().seq;
-    let errand = |errand| Effect::Reservation {
+    let command = |command| Effect::Reservation {
         agent: AgentId("eve".into()),
         reservation: ReservationId(1),
-        errand,
+        command,
         missed: false,
     };
     assert_eq!(
         play.session.effects(),
-        [PendingEffect { after: assigned, what: errand(ReservationCommand::Engage) }]
+        [PendingEffect { after: assigned, what: command(ReservationCommand::Engage) }]
     );
     // The release replaces the unconfirmed engage, whose late confirmation is ignored.
     play.script("0:10 eve concludes");
-    assert_eq!(seek(&play), [errand(ReservationCommand::Release)]);
+    assert_eq!(seek(&play), [command(ReservationCommand::Release)]);
     play.input(&Input::Agent(FromAgent::Done {
         reservation: ReservationId(1),
-        errand: ReservationCommand::Engage,
+        command: ReservationCommand::Engage,
     }));
-    assert_eq!(seek(&play), [errand(ReservationCommand::Release)]);
+    assert_eq!(seek(&play), [command(ReservationCommand::Release)]);
     play.script("0:11 journals answer");
     assert_eq!(seek(&play), [Effect::Archive]);
 }

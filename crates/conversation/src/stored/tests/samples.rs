@@ -103,7 +103,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
         ("closed", EventKind::Closed { why: CloseReason::LongestWait, verdict: None }),
         ("stopped", EventKind::Stopped { why: StopReason::TooLong }),
-        ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
+        ("settled", EventKind::Settled { reservation, command: ReservationCommand::Release }),
     ];
     whats.into_iter().map(|(name, what)| (name, sample(what))).chain(authors_and_audiences()).collect()
 }
@@ -326,11 +326,11 @@ fn session_with_optional_fields() -> Session {
         late_receipts: 0,
     });
     let reservation = ReservationId(22);
-    let errand = ReservationCommand::Engage;
+    let command = ReservationCommand::Engage;
     session.line.outbox.push(Entry {
         reservation,
         agent: agent.clone(),
-        errand,
+        command,
         seq: Seq(23),
         missed: false,
     });

@@ -142,7 +142,7 @@ fn line() -> impl Strategy<Value = EventKind> {
     use OfferEnd as O;
     let offer = prop::sample::select(vec![O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone]);
     let conclude = prop::sample::select(vec![C::Done, C::Transferred, C::Left, C::TooLong]);
-    let errand = prop::sample::select(vec![ReservationCommand::Engage, ReservationCommand::Release]);
+    let command = prop::sample::select(vec![ReservationCommand::Engage, ReservationCommand::Release]);
     let entered = (
         text(),
         option::of(any::<u64>()),
@@ -183,7 +183,8 @@ fn line() -> impl Strategy<Value = EventKind> {
             why
         }),
         target.prop_map(EventKind::Transferred),
-        (reservation(), errand).prop_map(|(reservation, errand)| EventKind::Settled { reservation, errand }),
+        (reservation(), command)
+            .prop_map(|(reservation, command)| EventKind::Settled { reservation, command }),
     ]
 }
 

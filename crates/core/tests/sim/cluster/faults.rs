@@ -45,7 +45,7 @@ impl Faults {
             }
             match self.rng.below(15) {
                 0..=2 => self.kill(),
-                3 => self.depose(),
+                3 => self.evict(),
                 4 => self.drain(),
                 5 => self.cut_off(),
                 6 => self.cut_store(),
@@ -115,17 +115,17 @@ impl Faults {
         self.in_background(|faults| async move {
             faults.pause((from, to)).await;
             if faults.cluster.log().incarnation_of(&name) == incarnation {
-                faults.cluster.depose(&name, Reason::Silent);
+                faults.cluster.evict(&name, Reason::Silent);
             }
         });
     }
 
-    fn depose(&self) {
+    fn evict(&self) {
         let Some(node) = self.victim() else { return };
         if self.breaks.is(Break::MovedAlive) {
             return self.move_alive(&node.name);
         }
-        self.cluster.depose(&node.name, Reason::Silent);
+        self.cluster.evict(&node.name, Reason::Silent);
     }
 
     /// Mutation: moves shards away from a live owner without its release (trace F5).
@@ -267,20 +267,20 @@ impl Faults {
         let nodes = self.cluster.nodes().living();
         for node in &nodes {
             node.port.cut(true);
-            self.cluster.depose(&node.name, Reason::Silent);
+            self.cluster.evict(&node.name, Reason::Silent);
         }
         self.pause((20, 500)).await;
         nodes.iter().for_each(|node| node.port.cut(false));
     }
 
     /// Evicts a random node, and sometimes kills it too.
-    fn depose_somebody(&self) {
+    fn evict_somebody(&self) {
         let Some(node) = self.victim() else { return };
         if self.rng.happens(300) && self.cluster.nodes().living().len() > 1 {
             self.cluster.kill(&node.name);
             self.restart_later(node.name.clone(), 500, 4_000);
         }
-        self.cluster.depose(&node.name, Reason::Silent);
+        self.cluster.evict(&node.name, Reason::Silent);
     }
 
     /// Evicts several owners in a row, each before its takeover is complete.
@@ -291,7 +291,7 @@ impl Faults {
                 if faults.is_over() {
                     return;
                 }
-                faults.depose_somebody();
+                faults.evict_somebody();
                 faults.pause((5, 700)).await;
             }
             if !faults.is_over() {

@@ -206,13 +206,13 @@ impl Cluster {
     }
 
     /// Evicts a node's current incarnation.
-    pub fn depose(&self, name: &str, reason: Reason) {
+    pub fn evict(&self, name: &str, reason: Reason) {
         if let Some(incarnation) = self.0.log.incarnation_of(name) {
             if self.0.nodes.get(name).is_some_and(|node| !node.process.is_dead()) {
                 self.0.coverage.see("a running owner was evicted");
             }
             // The result is ignored, because the incarnation may already have ended.
-            let _ = self.0.log.apply(&Command::Depose { incarnation, reason });
+            let _ = self.0.log.apply(&Command::Evict { incarnation, reason });
         }
     }
 

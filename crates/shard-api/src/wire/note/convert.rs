@@ -28,13 +28,13 @@ impl PeerNote {
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn for_agent(agent: AgentId, what: ToAgent) -> Result<Self, ToAgent> {
         let note = match what {
-            ToAgent::Errand(session, AgentInput::Errand { reservation, errand, missed }) => {
-                AgentNote::Errand { session, reservation, errand, missed }
+            ToAgent::Command(session, AgentInput::Command { reservation, command, missed }) => {
+                AgentNote::Command { session, reservation, command, missed }
             }
-            ToAgent::Errand(_, AgentInput::Invite { session, invitation }) => {
+            ToAgent::Command(_, AgentInput::Invite { session, invitation }) => {
                 AgentNote::Invite { session, invitation }
             }
-            ToAgent::Errand(_, AgentInput::Alert(alert)) => AgentNote::Alert(alert),
+            ToAgent::Command(_, AgentInput::Alert(alert)) => AgentNote::Alert(alert),
             ToAgent::Reserve(id, AgentInput::Reserve { reservation, session, queue, deadline, terms })
                 if id == reservation =>
             {
@@ -42,7 +42,7 @@ impl PeerNote {
             }
             ToAgent::Reply(reservation, answer) => AgentNote::Reply { reservation, answer },
             // Workers and the matchmaker never send a command or a proposal with another input.
-            ToAgent::Errand(..)
+            ToAgent::Command(..)
             | ToAgent::Reserve(..)
             | ToAgent::Act(..)
             | ToAgent::Summary(_)
@@ -88,17 +88,17 @@ impl PeerNote {
 impl From<AgentNote> for ToAgent {
     fn from(note: AgentNote) -> Self {
         match note {
-            AgentNote::Errand { session, reservation, errand, missed } => {
-                Self::Errand(session, AgentInput::Errand { reservation, errand, missed })
+            AgentNote::Command { session, reservation, command, missed } => {
+                Self::Command(session, AgentInput::Command { reservation, command, missed })
             }
             AgentNote::Reserve { reservation, session, queue, deadline, terms } => Self::Reserve(
                 reservation,
                 AgentInput::Reserve { reservation, session, queue, deadline, terms },
             ),
             AgentNote::Invite { session, invitation } => {
-                Self::Errand(session, AgentInput::Invite { session, invitation })
+                Self::Command(session, AgentInput::Invite { session, invitation })
             }
-            AgentNote::Alert(alert) => Self::Errand(alert.session, AgentInput::Alert(alert)),
+            AgentNote::Alert(alert) => Self::Command(alert.session, AgentInput::Alert(alert)),
             AgentNote::Reply { reservation, answer } => Self::Reply(reservation, answer),
         }
     }

@@ -38,10 +38,10 @@ pub enum PeerNote {
 pub enum AgentNote {
     /// A session's command.
     #[peer(2)]
-    Errand {
+    Command {
         #[peer(2)] session: SessionId,
         #[peer(4)] reservation: ReservationId,
-        #[peer(6)] errand: ReservationCommand,
+        #[peer(6)] command: ReservationCommand,
         #[peer(180)] missed: bool,
     },
     /// The matchmaker's proposal.

@@ -48,7 +48,7 @@ pub(super) fn party_id() -> impl Strategy<Value = PartyId> {
     any::<u32>().prop_map(PartyId)
 }
 
-pub(super) fn errand() -> impl Strategy<Value = ReservationCommand> {
+pub(super) fn command() -> impl Strategy<Value = ReservationCommand> {
     select(vec![ReservationCommand::Engage, ReservationCommand::Release])
 }
 

@@ -21,7 +21,7 @@ use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 kinds!(kind, KINDS, PeerNote, {
     PeerNote::Session(_, _, FromAgent::Reserved { terms: Terms { weight: 2, .. }, .. }) => "session-reserved-terms",
     PeerNote::Session(_, _, FromAgent::Absent { .. }) => "session-absent",
-    PeerNote::Agent(_, AgentNote::Errand { missed: true, .. }) => "agent-release-missed",
+    PeerNote::Agent(_, AgentNote::Command { missed: true, .. }) => "agent-release-missed",
     PeerNote::Agent(_, AgentNote::Reserve { terms: Terms { weight: 2, .. }, .. }) => "agent-reserve-terms",
     PeerNote::Agent(_, AgentNote::Invite { .. }) => "agent-invite",
     PeerNote::Agent(_, AgentNote::Alert(_)) => "agent-alert",
@@ -31,8 +31,8 @@ kinds!(kind, KINDS, PeerNote, {
     PeerNote::Session(_, _, FromAgent::Holds { .. }) => "session-holds",
     PeerNote::Session(_, _, FromAgent::Left { .. }) => "session-left",
     PeerNote::Session(_, _, FromAgent::Done { .. }) => "session-done",
-    PeerNote::Agent(_, AgentNote::Errand { errand: ReservationCommand::Engage, .. }) => "agent-engage",
-    PeerNote::Agent(_, AgentNote::Errand { errand: ReservationCommand::Release, .. }) => "agent-release",
+    PeerNote::Agent(_, AgentNote::Command { command: ReservationCommand::Engage, .. }) => "agent-engage",
+    PeerNote::Agent(_, AgentNote::Command { command: ReservationCommand::Release, .. }) => "agent-release",
     PeerNote::Agent(_, AgentNote::Reserve { .. }) => "agent-reserve",
     PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Held, .. }) => "agent-told-held",
     PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Denied, .. }) => "agent-told-denied",
@@ -58,7 +58,8 @@ fn from_agent() -> impl Strategy<Value = FromAgent> {
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::GaveUp { reservation, agent }),
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::Holds { reservation, agent }),
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::Left { reservation, agent }),
-        (reservation(), errand()).prop_map(|(reservation, errand)| FromAgent::Done { reservation, errand }),
+        (reservation(), command())
+            .prop_map(|(reservation, command)| FromAgent::Done { reservation, command }),
     ]
 }
 
@@ -70,12 +71,12 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
         ReservationReply::Noted,
     ]);
     prop_oneof![
-        (session(), reservation(), errand(), any::<bool>()).prop_map(
-            |(session, reservation, errand, missed)| AgentNote::Errand {
+        (session(), reservation(), command(), any::<bool>()).prop_map(
+            |(session, reservation, command, missed)| AgentNote::Command {
                 missed,
                 session,
                 reservation,
-                errand
+                command
             }
         ),
         (reservation(), session(), text(), time(), terms()).prop_map(
@@ -162,7 +163,7 @@ fn for_sessions() -> [FromAgent; 7] {
         FromAgent::GaveUp { reservation, agent: ann() },
         FromAgent::Holds { reservation, agent },
         FromAgent::Left { reservation, agent: ann() },
-        FromAgent::Done { reservation, errand: ReservationCommand::Release },
+        FromAgent::Done { reservation, command: ReservationCommand::Release },
     ]
 }
 
@@ -173,9 +174,9 @@ fn for_agents() -> [AgentNote; 11] {
         Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult: Seq(7) };
     let told = |answer| AgentNote::Reply { reservation, answer };
     [
-        AgentNote::Errand { session, reservation, errand: ReservationCommand::Engage, missed: false },
-        AgentNote::Errand { session, reservation, errand: ReservationCommand::Release, missed: false },
-        AgentNote::Errand { session, reservation, errand: ReservationCommand::Release, missed: true },
+        AgentNote::Command { session, reservation, command: ReservationCommand::Engage, missed: false },
+        AgentNote::Command { session, reservation, command: ReservationCommand::Release, missed: false },
+        AgentNote::Command { session, reservation, command: ReservationCommand::Release, missed: true },
         AgentNote::Reserve {
             reservation,
             session,
@@ -297,8 +298,8 @@ fn a_message_that_is_not_a_note_is_returned() {
     let (mailbox, _end) = crate::api::Mailbox::open(1);
     let detach = ToSession::Detach(mailbox);
     assert!(matches!(PeerNote::for_session(SESSION, detach), Err(ToSession::Detach(_))));
-    let clock = ToAgent::Errand(SESSION, AgentInput::Clock);
-    assert!(matches!(PeerNote::for_agent(ann(), clock), Err(ToAgent::Errand(..))));
+    let clock = ToAgent::Command(SESSION, AgentInput::Clock);
+    assert!(matches!(PeerNote::for_agent(ann(), clock), Err(ToAgent::Command(..))));
     let session = SESSION;
     let queue = "shop".to_owned();
     let deadline = Time(1);

@@ -80,7 +80,7 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
         let entry = entry.await;
         assert!(entry.gained >= 1 && entry.phases.read.is_some(), "{entry:?}");
 
-        ownership_log.apply_command(&Command::Depose { incarnation: drained, reason: Reason::Operator });
+        ownership_log.apply_command(&Command::Evict { incarnation: drained, reason: Reason::Operator });
         let back = |ownership_log: &LocalLog| {
             let incarnation = ownership_log.incarnation_of("one");
             incarnation.is_some_and(|(incarnation, state)| incarnation != drained && state == State::Up)
@@ -135,7 +135,7 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
         let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         *ownership_log.closed.lock() = true;
         two.takeover_log.found(lost);
-        ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
+        ownership_log.apply_command(&Command::Evict { incarnation: lost, reason: Reason::Silent });
         let of =
             move |entry: &SeenTakeover| entry.what == TakeoverKind::Takeover && entry.incarnation == lost;
         until(&two, "all journals are read", |entry| of(entry) && entry.phases.read.is_some()).await;
@@ -157,7 +157,7 @@ fn an_evicted_node_without_peers_is_isolated_immediately() {
         let (one, _two) = two(&ownership_log).await;
         let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         (*ownership_log.closed.lock(), *ownership_log.alone.lock()) = (true, true);
-        ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
+        ownership_log.apply_command(&Command::Evict { incarnation: lost, reason: Reason::Silent });
         let mut isolated = one.cluster_node.isolated.clone();
         // Shorter than the grace period of a node that still reaches its peers.
         let soon = Duration::from_millis(limits::ADRIFT_AFTER * 3 / 4);

@@ -23,7 +23,7 @@ fn the_first_write_is_sent_with_the_claim_and_acknowledged_after_it() {
         let store_link = members[0].store_link();
         store_link.hold_responses(Some(silent));
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         // The duplicate needs only the claim. The new message is written before the claim is confirmed.
         let by = customer();
         let repeat = owner.say(&by, silent, ("m", None, "hello")).boxed_local();

@@ -61,7 +61,7 @@ async fn with_failover(
     let dies = async {
         owner.store_link().unanswered(1).await;
         owner.kill();
-        fleet.depose(&owner.name);
+        fleet.evict(&owner.name);
     };
     join(act, dies).await.0
 }

@@ -67,7 +67,7 @@ fn the_newest_level_is_used_only_when_required_and_when_no_older_node_is_a_membe
         assert!(errors[0].contains("storage") && errors[0].contains(": old."), "{errors:?}");
 
         old.0.kill();
-        fleet.depose("old");
+        fleet.evict("old");
         fleet.until(|shares| !shares.contains_key("old")).await;
         let _upgraded = join(&mut fleet, "old", Some("one")).await;
         let (new, _directory) = join(&mut fleet, "newest", Some("one")).await;

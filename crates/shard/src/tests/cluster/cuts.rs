@@ -107,7 +107,7 @@ fn an_evicted_node_rejoins_only_when_the_store_responds() {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         members.iter().for_each(|member| member.store_link().cut(true));
         members[0].pass(detection_time()).await;
-        fleet.depose("b");
+        fleet.evict("b");
         members[0].store_link().cut(false);
         members[0].pass(3 * detection_time()).await;
         members[1].store_link().cut(false);
@@ -122,7 +122,7 @@ fn an_evicted_node_without_peers_is_isolated_until_it_rejoins() {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let mut isolated = members[1].isolated();
         members[1].cut(true);
-        fleet.depose("b");
+        fleet.evict("b");
         isolated.wait_for(|isolated| *isolated).await.expect("the node must be running");
         members[1].cut(false);
         isolated.wait_for(|isolated| !isolated).await.expect("the node must be running");

@@ -93,7 +93,7 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
                     .map(|(_, member)| &members[*member])
                 {
                     member.kill();
-                    fleet.depose(&member.name);
+                    fleet.evict(&member.name);
                 }
                 let text = format!("m{number}");
                 accepted(&ask(&edge, customer(), id, (&text, text_message(&text))).await);
@@ -126,7 +126,7 @@ fn a_pending_request_completes_after_its_frozen_owner_is_evicted() {
             members[2].freeze();
             let mut outcome = Box::pin(ask(&edge, customer(), id, ("m1", text_message("m1"))));
             assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner must not respond");
-            fleet.depose("c");
+            fleet.evict("c");
             // The response must arrive well before the request times out.
             let answered = tokio::time::timeout(WITHIN / 4, outcome).await;
             accepted(&answered.expect("the next owner must respond"));

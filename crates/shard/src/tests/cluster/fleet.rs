@@ -384,10 +384,10 @@ impl Fleet {
     }
 
     /// Evicts a node's incarnation in the map.
-    pub fn depose(&self, name: &str) {
+    pub fn evict(&self, name: &str) {
         let incarnation = self.incarnation_of(name).expect("the node must have joined");
-        let depose = Command::Depose { incarnation, reason: Reason::Silent };
-        self.table.propose(&depose).expect("the eviction must succeed");
+        let eviction = Command::Evict { incarnation, reason: Reason::Silent };
+        self.table.propose(&eviction).expect("the eviction must succeed");
     }
 
     fn incarnation_of(&self, name: &str) -> Option<Incarnation> {

@@ -119,7 +119,7 @@ fn pending_requests_reach_the_next_owner_in_order() {
             }
             if kill {
                 rest[1].kill();
-                fleet.depose("c");
+                fleet.evict("c");
             } else {
                 rest[1].drain().await;
             }
@@ -182,7 +182,7 @@ fn subscriptions_on_any_node_continue_after_a_takeover() {
             let text = format!("m{number}");
             if number == 10 {
                 members[2].kill();
-                fleet.depose("c");
+                fleet.evict("c");
             }
             let result = node(&members[number % 2], &store).say(&customer(), id, (&text, None, &text)).await;
             accepted(&result);
@@ -224,7 +224,7 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
             connection.last = event.seq.0;
         }
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         while !matches!(connection.inbox.recv().await, Some(Delivery::Ended { resume: true, .. })) {}
         connection.attach().await;
         assert_eq!(claims(&store, id).await, 1, "the new owner must not claim the session");
@@ -275,7 +275,7 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
         let shown = read().await;
         members[0].store_link().hold_fence_checks(true);
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         let (first, ()) = join(read(), async {
             while claims(&store, id).await < 2 {}
             // The new owner's claim is stored, but no fence check has confirmed the claim yet. A response at
@@ -351,7 +351,7 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
         // matchmaker.
         for (member, name) in [(&members[1], "b"), (&members[2], "c")] {
             member.kill();
-            fleet.depose(name);
+            fleet.evict(name);
             let held = here.agent("ann").await.held;
             assert_eq!(
                 held.values().map(|held| held.session).collect::<Vec<_>>(),

@@ -27,7 +27,7 @@ fn a_new_owner_rewrites_only_heads_that_may_be_outdated() {
             accepted(&first.say(&customer(), *id, ("m", None, "hello")).await);
         }
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         for id in talking {
             accepted(&first.say(&customer(), *id, ("n", None, "still here")).await);
         }

@@ -99,7 +99,7 @@ fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
         // Give the matchmaker time to send its proposal to the frozen node.
         matchmaker.pass(200).await;
         other.kill();
-        fleet.depose(&other.name);
+        fleet.evict(&other.name);
         is_offered(&here, &agent, second, limits::PROPOSAL_MAX / 2).await;
     });
 }
@@ -119,7 +119,7 @@ fn a_chat_that_is_declined_after_a_takeover_is_rerouted_immediately() {
         ready(&here, &first).await;
         other.store_link().unanswered(1).await;
         other.kill();
-        fleet.depose(&other.name);
+        fleet.evict(&other.name);
         is_offered(&here, &first, id, limits::PROPOSAL_MAX).await;
         ready(&here, next).await;
         let held = here.agent(&first).await.held;

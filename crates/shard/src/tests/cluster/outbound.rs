@@ -132,7 +132,7 @@ async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) 
             members.remove(1)
         };
         victim.kill();
-        fleet.depose(&victim.name);
+        fleet.evict(&victim.name);
     }
 }
 

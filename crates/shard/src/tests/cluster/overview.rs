@@ -47,7 +47,7 @@ fn every_node_lists_all_waiting_customers_before_and_after_a_takeover() {
         assert_eq!(SessionFilter::decode(&filter.encode()).ok().as_ref(), Some(&filter));
         assert_eq!(members[1].router.live_sessions(filter).await.sessions, all_lines[4..9]);
         members[2].kill();
-        fleet.depose("c");
+        fleet.evict("c");
         shows(&members[0], "all waiting customers after a takeover", all).await;
     });
 }

@@ -51,7 +51,7 @@ fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
         members[2].kill();
         let owner = node(&members[1], &store);
         with_traffic(&owner, own, async {
-            fleet.depose("c");
+            fleet.evict("c");
         })
         .await;
         let taken: Vec<_> = lost.into_iter().filter(|id| fleet.has("b", *id)).collect();
@@ -96,7 +96,7 @@ fn a_request_does_not_wait_for_background_recovery() {
         store_link.hold_openings(true);
         members[1].kill();
         with_traffic(&node(&members[0], &store), own, async {
-            fleet.depose("b");
+            fleet.evict("b");
             store_link.held(PERMITS).await;
             // Many journals wait for a permit, but one with a request does not.
             let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
@@ -124,7 +124,7 @@ fn recovery_concurrency_grows_with_store_latency() {
         let store_link = members[0].store_link();
         store_link.delay_openings(30);
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         while store_link.most() < 4 * PERMITS {
             tokio::task::yield_now().await;
         }
@@ -145,7 +145,7 @@ fn a_sender_does_not_wait_for_subscribers() {
         store_link.hold_openings(true);
         members[1].kill();
         with_traffic(&node(&members[0], &store), own, async {
-            fleet.depose("b");
+            fleet.evict("b");
             // All subscribers reconnect at once.
             let (mailbox, _inbox) = Mailbox::open(1024);
             let attach = |id: &SessionId| members[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
@@ -184,7 +184,7 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
         store_link.hold_openings(true);
         members[1].kill();
         with_traffic(&node(&members[0], &store), own, async {
-            fleet.depose("b");
+            fleet.evict("b");
             store_link.held(PERMITS).await;
             let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
             // The agents are in the same shard as `asked`, so their shard is still recovering.
@@ -226,7 +226,7 @@ fn retries_after_an_overload_have_limited_concurrency() {
         store_link.delay_openings(20);
         store_link.limit_openings(capacity);
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         let owner = node(&members[0], &store);
         let say = async |id| accepted(&owner.say(&customer(), id, ("m", None, "hello")).await);
         let all = join_all(lost.iter().map(|id| say(*id)));
@@ -244,7 +244,7 @@ fn wakeups_are_read_only_after_active_journals_had_time_to_recover() {
         let store_link = members[0].store_link();
         let before = store_link.wakeup_reads();
         members[1].kill();
-        fleet.depose("b");
+        fleet.evict("b");
         members[0].pass(limits::DORMANT_SCAN_DELAY / 2).await;
         assert_eq!(store_link.wakeup_reads(), before, "it is too early");
         while store_link.wakeup_reads() == before {

@@ -93,8 +93,8 @@ impl Worker {
     fn send_last_releases(&self, session: &Session) {
         for (agent, reservation) in session.unconfirmed_releases() {
             let release =
-                AgentInput::Errand { reservation, errand: ReservationCommand::Release, missed: false };
-            self.services.local_shards.notify_agent(agent, ToAgent::Errand(session.id(), release));
+                AgentInput::Command { reservation, command: ReservationCommand::Release, missed: false };
+            self.services.local_shards.notify_agent(agent, ToAgent::Command(session.id(), release));
         }
     }
 

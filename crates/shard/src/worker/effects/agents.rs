@@ -14,7 +14,7 @@ impl Worker {
         if self.should_send(journal, NoteTopic::Invite(invitation.reservation), NoteContent::Once) {
             invitation.deadline = invitation.deadline.moved(self.clock_offset - journal.clock_offset);
             let input = AgentInput::Invite { session, invitation };
-            self.services.local_shards.notify_agent(agent, ToAgent::Errand(session, input));
+            self.services.local_shards.notify_agent(agent, ToAgent::Command(session, input));
         }
     }
 
@@ -27,6 +27,6 @@ impl Worker {
         let customer = session.parties().find(|(party, _)| party.role == Role::Customer);
         let nick = customer.map(|(party, _)| party.nick.clone());
         let input = AgentInput::Alert(WorkbinAlert { session: session.id(), alert, nick });
-        self.services.local_shards.notify_agent(agent, ToAgent::Errand(session.id(), input));
+        self.services.local_shards.notify_agent(agent, ToAgent::Command(session.id(), input));
     }
 }

@@ -91,10 +91,11 @@ impl Worker {
                     requests.push(request.consult);
                     self.register(journal, id, request);
                 }
-                Effect::Reservation { agent, reservation, errand, missed } => {
-                    if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
-                        let input = AgentInput::Errand { reservation, errand, missed };
-                        self.services.local_shards.notify_agent(&agent, ToAgent::Errand(id, input));
+                Effect::Reservation { agent, reservation, command, missed } => {
+                    if self.should_send(journal, NoteTopic::Command(reservation, command), NoteContent::Once)
+                    {
+                        let input = AgentInput::Command { reservation, command, missed };
+                        self.services.local_shards.notify_agent(&agent, ToAgent::Command(id, input));
                     }
                 }
                 Effect::Invite { agent, invitation } => self.invite(journal, &agent, invitation),

@@ -157,7 +157,7 @@ impl PendingInput {
             // connection expects no response.
             Self::Session(ToSession::Agent(..) | ToSession::Detach(_))
             | Self::Agent(
-                ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Reply(..) | ToAgent::Detach(_),
+                ToAgent::Command(..) | ToAgent::Reserve(..) | ToAgent::Reply(..) | ToAgent::Detach(_),
             ) => {}
         }
     }
@@ -167,7 +167,7 @@ impl PendingInput {
         match self {
             Self::Session(ToSession::Act(..) | ToSession::Agent(..))
             | Self::Agent(
-                ToAgent::Act(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Reply(..),
+                ToAgent::Act(..) | ToAgent::Command(..) | ToAgent::Reserve(..) | ToAgent::Reply(..),
             ) => true,
             Self::Session(ToSession::Query(..) | ToSession::Detach(_))
             | Self::Agent(ToAgent::Summary(_) | ToAgent::Attach(..) | ToAgent::Detach(_)) => false,

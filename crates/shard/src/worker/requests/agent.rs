@@ -19,7 +19,7 @@ impl Worker {
             ToAgent::Act(id, act, reply) => {
                 self.on_agent_request(journal, AgentInput::Request { id, act }, reply)
             }
-            ToAgent::Errand(session, input) => self.on_session_message(journal, session, input),
+            ToAgent::Command(session, input) => self.on_session_message(journal, session, input),
             ToAgent::Reserve(reservation, input) => match self.decide_with_deadline(journal, input) {
                 Ok(_) => self.reply_when_published(journal, AfterPublish::Reserved(reservation)),
                 Err(rejection) => {

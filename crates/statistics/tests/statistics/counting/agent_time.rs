@@ -50,9 +50,11 @@ pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
                 deadline: at.plus(30_000),
                 terms: Terms::default(),
             },
-            "engage" => AgentInput::Errand { reservation, errand: ReservationCommand::Engage, missed: false },
+            "engage" => {
+                AgentInput::Command { reservation, command: ReservationCommand::Engage, missed: false }
+            }
             "release" => {
-                AgentInput::Errand { reservation, errand: ReservationCommand::Release, missed: false }
+                AgentInput::Command { reservation, command: ReservationCommand::Release, missed: false }
             }
             _ => panic!("unknown verb `{verb}`"),
         };

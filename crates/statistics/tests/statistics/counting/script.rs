@@ -359,7 +359,9 @@ impl<'a> Chat<'a> {
             self.events.push(event);
         }
         let acknowledgement = self.session.effects().into_iter().find_map(|effect| match effect.what {
-            Effect::Reservation { reservation, errand, .. } => Some(FromAgent::Done { reservation, errand }),
+            Effect::Reservation { reservation, command, .. } => {
+                Some(FromAgent::Done { reservation, command })
+            }
             _ => None,
         });
         acknowledgement.map_or(Ok(()), |done| self.feed(&Input::Agent(done)))

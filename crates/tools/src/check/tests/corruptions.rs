@@ -1,7 +1,7 @@
 //! Corrupts a valid history in various ways, and checks that each is reported as the right kind.
 
 use super::world::World;
-use super::{Kind, judge, kinds};
+use super::{Kind, check_history, kinds};
 use crate::history::{Event, Line, Outcome, digest};
 
 /// A corruption of one message.
@@ -208,7 +208,7 @@ fn good() -> Vec<Line<'static>> {
 fn found(way: Way) {
     let mut lines = good();
     corrupt(&mut lines, way, 2, "t3");
-    let report = judge(&lines);
+    let report = check_history(&lines);
     let expected = WAYS.iter().find(|(each, _)| *each == way).expect("WAYS should list every variant").1;
     assert!(!report.verdict.is_ok(), "{way:?}: {}", report.verdict);
     assert!(kinds(&report).contains(&expected), "{way:?}: {:?}", report.findings);

@@ -12,7 +12,7 @@ use super::{Expect, Kind, Report, check};
 use crate::history::{Line, memory};
 use world::World;
 
-fn judge(lines: &[Line<'static>]) -> Report {
+fn check_history(lines: &[Line<'static>]) -> Report {
     check(&memory(lines)[..], 1).expect("the history is well formed")
 }
 
@@ -29,7 +29,7 @@ fn a_valid_history_gets_the_documented_verdict_line() {
     for turn in 0..6 {
         world.say(talk, turn % 2 == 0);
     }
-    let report = judge(&world.finish());
+    let report = check_history(&world.finish());
     assert_eq!(
         report.verdict.to_string(),
         "verdict: ok typed=6 acknowledged=6 delivered=6 refused=0 retried=0 lost=0 duplicated=0 reordered=0 \
@@ -47,7 +47,7 @@ fn retries_reconnections_and_rejections_are_not_violations() {
     world.reconnect(talk, false);
     world.say(talk, false);
     world.say_refused(talk, true);
-    let report = judge(&world.finish());
+    let report = check_history(&world.finish());
     assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
     assert_eq!((report.verdict.retried, report.verdict.refused, report.verdict.typed), (1, 1, 4));
 }
@@ -88,7 +88,7 @@ fn examples_are_bounded_and_counts_are_exact() {
     }
     let lines: Vec<_> =
         world.finish().into_iter().filter(|line| !matches!(line, Line::Transcript(_))).collect();
-    let report = judge(&lines);
+    let report = check_history(&lines);
     assert_eq!(report.verdict.lost, 50);
     assert_eq!(report.findings.len(), holdfast_base::limits::CHECK_FINDINGS_SHOWN_MAX + 1);
     assert!(report.findings.iter().any(|finding| finding.to_string() == "lost: and 45 more"));

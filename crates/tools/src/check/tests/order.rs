@@ -1,6 +1,6 @@
 //! The ordering rules for one sender: after an acknowledgement, and on one WebSocket.
 
-use super::{Kind, judge, kinds};
+use super::{Kind, check_history, kinds};
 use crate::history::{Actor, Answer, Event, Line, Listen, Outcome, Send, Session, Side, Transcript, digest};
 
 /// A sender's step: `("send", id, attempt, connection)`, or `"ack"` or `"again"` with connection 0.
@@ -50,21 +50,21 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
 #[test]
 fn a_send_after_an_acknowledgement_must_be_stored_later() {
     let did = [("send", "a", 1, 0), ("ack", "a", 1, 0), ("send", "b", 1, 0), ("ack", "b", 1, 0)];
-    assert!(judge(&history(&did, &["a", "b"])).verdict.is_ok());
-    assert_eq!(kinds(&judge(&history(&did, &["b", "a"]))), [Kind::Reordered]);
+    assert!(check_history(&history(&did, &["a", "b"])).verdict.is_ok());
+    assert_eq!(kinds(&check_history(&history(&did, &["b", "a"]))), [Kind::Reordered]);
 }
 
 #[test]
 fn sends_on_one_socket_must_be_stored_in_order() {
     let did = [("send", "a", 1, 4), ("send", "b", 1, 4), ("ack", "a", 1, 0), ("ack", "b", 1, 0)];
-    assert!(judge(&history(&did, &["a", "b"])).verdict.is_ok());
-    assert_eq!(kinds(&judge(&history(&did, &["b", "a"]))), [Kind::Reordered]);
+    assert!(check_history(&history(&did, &["a", "b"])).verdict.is_ok());
+    assert_eq!(kinds(&check_history(&history(&did, &["b", "a"]))), [Kind::Reordered]);
 }
 
 #[test]
 fn concurrent_http_requests_are_unordered() {
     let did = [("send", "a", 1, 0), ("send", "b", 1, 0), ("ack", "a", 1, 0), ("ack", "b", 1, 0)];
-    assert!(judge(&history(&did, &["b", "a"])).verdict.is_ok());
+    assert!(check_history(&history(&did, &["b", "a"])).verdict.is_ok());
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_temporarily_rejected_send_may_be_stored_later() {
         ("send", "a", 2, 4),
         ("ack", "a", 2, 0),
     ];
-    assert!(judge(&history(&did, &["b", "a"])).verdict.is_ok());
+    assert!(check_history(&history(&did, &["b", "a"])).verdict.is_ok());
 }
 
 #[test]
@@ -91,6 +91,6 @@ fn a_retry_is_not_ordered_after_intervening_sends() {
         ("send", "a", 2, 5),
         ("ack", "a", 2, 0),
     ];
-    assert!(judge(&history(&did, &["a", "b"])).verdict.is_ok());
-    assert!(judge(&history(&did, &["b", "a"])).verdict.is_ok());
+    assert!(check_history(&history(&did, &["a", "b"])).verdict.is_ok());
+    assert!(check_history(&history(&did, &["b", "a"])).verdict.is_ok());
 }

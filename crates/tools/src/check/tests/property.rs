@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use super::corruptions::{WAYS, Way, corrupt};
 use super::world::World;
-use super::{judge, kinds};
+use super::{check_history, kinds};
 use crate::history::Line;
 
 /// A random step of a session.
@@ -49,7 +49,7 @@ proptest! {
 
     #[test]
     fn a_random_good_history_is_ok(sessions in prop::collection::vec(acts(), 1..6)) {
-        let report = judge(&good(&sessions));
+        let report = check_history(&good(&sessions));
         prop_assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
     }
 
@@ -64,7 +64,7 @@ proptest! {
         let typed = lines.iter().filter(|line| matches!(line, Line::Send(send) if send.s == s && send.n == 1));
         let id = format!("t{}", at.index(typed.count()));
         corrupt(&mut lines, way.0, s, &id);
-        let report = judge(&lines);
+        let report = check_history(&lines);
         prop_assert!(!report.verdict.is_ok(), "{:?}", way);
         // For a connection's last event, these corruptions are reported as undelivered instead.
         if matches!(way.0, Way::ShowLate | Way::Skip) {

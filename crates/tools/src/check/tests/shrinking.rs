@@ -2,7 +2,7 @@
 
 use super::corruptions::{WAYS, corrupt};
 use super::world::World;
-use super::{Expect, judge, memory};
+use super::{Expect, check_history, memory};
 use crate::check::shrink;
 
 #[test]
@@ -19,7 +19,7 @@ fn each_fault_shrinks_to_a_few_lines_without_message_text() {
         corrupt(&mut lines, way, 3, "t7");
         let path = folder.path().join("history.jsonl");
         std::fs::write(&path, memory(&lines)).unwrap();
-        let report = judge(&lines);
+        let report = check_history(&lines);
         let finding = report.findings.iter().find(|finding| finding.kind == kind).expect("missing finding");
         let few = shrink(&path, Expect::from(1), finding).unwrap().expect("shrinking should succeed");
         assert!((1..=12).contains(&few.len()), "{way:?}, {finding}: {} lines of {all}: {few:#?}", few.len());

@@ -1,7 +1,7 @@
 //! Checks of staff-only messages, capacity, timers and shard ownership.
 
 use super::world::World;
-use super::{Expect, Kind, check, judge, kinds, memory};
+use super::{Expect, Kind, check, check_history, kinds, memory};
 use crate::history::{Assignment, Event, Line, Owner, Send};
 
 /// A history with one staff-only message, which the customer receives if `shown` is set.
@@ -24,9 +24,9 @@ fn staff_only(shown: bool) -> Vec<Line<'static>> {
 
 #[test]
 fn a_staff_only_message_must_not_reach_the_customer() {
-    let report = judge(&staff_only(false));
+    let report = check_history(&staff_only(false));
     assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
-    let report = judge(&staff_only(true));
+    let report = check_history(&staff_only(true));
     assert_eq!(kinds(&report), [Kind::Exposed]);
     assert_eq!(report.verdict.exposed, 2, "the message is exposed both live and in the transcript");
 }
@@ -44,7 +44,7 @@ fn an_agent_must_stay_within_capacity() {
             Line::Assignment(Assignment { a: 2, s, from, until, k: 2 })
         };
         let assignments = (1..).zip(assignments).map(assignment);
-        judge(&lines.iter().cloned().chain(assignments).collect::<Vec<_>>())
+        check_history(&lines.iter().cloned().chain(assignments).collect::<Vec<_>>())
     };
     assert!(
         with([(0, 10), (5, 20), (10, 30)]).verdict.is_ok(),
@@ -94,9 +94,9 @@ fn a_shard_has_one_owner_in_an_epoch() {
     let mut lines = world.finish();
     let owner = |e: u64, n: &'static str| Line::Owner(Owner { g: 7, e: 1 << 32 | e, n: n.into(), t: e });
     lines.extend([owner(1, "n1"), owner(2, "n2"), owner(2, "n2")]);
-    assert!(judge(&lines).verdict.is_ok());
+    assert!(check_history(&lines).verdict.is_ok());
     lines.push(owner(2, "n3"));
-    let report = judge(&lines);
+    let report = check_history(&lines);
     assert_eq!(kinds(&report), [Kind::TwoOwners]);
     assert_eq!(report.findings[0].to_string(), "two owners: shard 7 in epoch 1.2: n2 and n3");
 }

@@ -28,7 +28,7 @@ pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Ope
         State::Deposed | State::Gone => {
             Err(not_now("the node is not up; start it and it will accept shards again"))
         }
-        State::Draining => Ok(Some(Command::Depose { incarnation, reason: Reason::Operator })),
+        State::Draining => Ok(Some(Command::Evict { incarnation, reason: Reason::Operator })),
     }
 }
 

@@ -73,7 +73,7 @@ fn mapped_node(map: &Map, node: &ownership::Node) -> Node {
         ended: ended.map(|why| reason(why).to_owned()),
         zone: node.zone.clone(),
         peer: node.addresses.peer.clone(),
-        doors: node.addresses.doors.iter().map(|(name, address)| format!("{name}={address}")).collect(),
+        doors: node.addresses.listeners.iter().map(|(name, address)| format!("{name}={address}")).collect(),
         shards: map.owned_by(node.incarnation).count(),
         level: node.level,
         ..Node::default()

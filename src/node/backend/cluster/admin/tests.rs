@@ -41,7 +41,7 @@ impl Fixture {
 
     fn evict(&mut self, name: &str) {
         let incarnation = self.incarnation(name);
-        self.apply(Command::Depose { incarnation, reason: Reason::Silent });
+        self.apply(Command::Evict { incarnation, reason: Reason::Silent });
     }
 
     fn fence(&mut self, name: &str) {
@@ -80,7 +80,7 @@ fn an_undrained_node_rejoins_as_a_new_incarnation() {
     let planned = plan::undrain(&fixture.0, &b)
         .expect("the plan should be accepted")
         .expect("the plan should have a command");
-    assert_eq!(planned, Command::Depose { incarnation: drained, reason: Reason::Operator });
+    assert_eq!(planned, Command::Evict { incarnation: drained, reason: Reason::Operator });
     fixture.apply(planned);
     assert!(is_rejected(plan::undrain(&fixture.0, &b)), "an evicted node cannot be undrained");
     fixture.join("b");

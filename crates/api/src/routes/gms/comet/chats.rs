@@ -93,7 +93,7 @@ async fn in_chat(state: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str
         if !line.client.follows(chat.session) {
             let from = match from {
                 Some(from) => from,
-                None => chat.standing(state).await.map_or(1, |answer| answer.next_position),
+                None => chat.current_state(state).await.map_or(1, |answer| answer.next_position),
             };
             follow(state, line, chat.clone(), from, false);
         }
@@ -105,7 +105,7 @@ async fn in_chat(state: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str
             // If the customer left a message for an agent to answer later, the conversation stays open after
             // the disconnect. No event will then tell the client that the chat has ended, so send the
             // response directly.
-            if !chat.standing(state).await.is_ok_and(|now| now.chat_ended) {
+            if !chat.current_state(state).await.is_ok_and(|now| now.chat_ended) {
                 line.client.cancel_chat(chat.session);
                 line.send(&answer);
             }

@@ -35,7 +35,7 @@ impl Session {
                 ReservationReply::Held
             }
             FromAgent::Holds { .. } => ReservationReply::NotHeld,
-            FromAgent::Done { reservation, errand } => builder.done(*reservation, *errand),
+            FromAgent::Done { reservation, command } => builder.done(*reservation, *command),
             FromAgent::Absent { agent, alert } => {
                 builder.on_alert_missed(agent, *alert);
                 ReservationReply::Noted
@@ -62,8 +62,8 @@ impl Session {
     }
 
     /// Whether the agent's journal has yet to confirm this command.
-    pub(crate) fn is_in_outbox(&self, reservation: ReservationId, errand: ReservationCommand) -> bool {
-        self.line.outbox.iter().any(|entry| (entry.reservation, entry.errand) == (reservation, errand))
+    pub(crate) fn is_in_outbox(&self, reservation: ReservationId, command: ReservationCommand) -> bool {
+        self.line.outbox.iter().any(|entry| (entry.reservation, entry.command) == (reservation, command))
     }
 }
 
@@ -142,9 +142,9 @@ impl DecisionBuilder<'_> {
         ReservationReply::Noted
     }
 
-    fn done(&mut self, reservation: ReservationId, errand: ReservationCommand) -> ReservationReply {
-        if self.state.is_in_outbox(reservation, errand) && self.state.phase != Phase::Stopped {
-            self.system(Audience::Nobody, EventKind::Settled { reservation, errand });
+    fn done(&mut self, reservation: ReservationId, command: ReservationCommand) -> ReservationReply {
+        if self.state.is_in_outbox(reservation, command) && self.state.phase != Phase::Stopped {
+            self.system(Audience::Nobody, EventKind::Settled { reservation, command });
         }
         ReservationReply::Noted
     }

@@ -32,7 +32,7 @@ pub(super) fn after(setup: &str, script: &str, expected: &str) -> Play {
 /// The agents whose reservations the session is releasing.
 pub(super) fn released(play: &Play) -> Vec<String> {
     let released = play.session.effects().into_iter().filter_map(|effect| match effect.what {
-        Effect::Reservation { agent, errand: ReservationCommand::Release, .. } => Some(agent.0),
+        Effect::Reservation { agent, command: ReservationCommand::Release, .. } => Some(agent.0),
         _ => None,
     });
     released.collect()

@@ -406,8 +406,8 @@ impl Play {
     pub fn answer(&mut self) {
         for effect in self.session.effects() {
             assert!(effect.after <= self.session.seq());
-            if let Effect::Reservation { reservation, errand, .. } = effect.what {
-                self.input(&Input::Agent(FromAgent::Done { reservation, errand }));
+            if let Effect::Reservation { reservation, command, .. } = effect.what {
+                self.input(&Input::Agent(FromAgent::Done { reservation, command }));
             }
         }
         self.output = self

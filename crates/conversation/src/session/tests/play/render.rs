@@ -57,7 +57,7 @@ fn what(what: &EventKind) -> String {
         EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
         EventKind::Closed { why, .. } => format!("closed {why:?}"),
         EventKind::Stopped { why } => format!("stopped {why:?}"),
-        EventKind::Settled { errand, .. } => format!("settled {errand:?}"),
+        EventKind::Settled { command, .. } => format!("settled {command:?}"),
         EventKind::FileGone { file, why } => format!("file {file} gone {why:?}"),
         EventKind::Identified(link) => format!("identified, verified {}", link.verified),
         EventKind::ConsultRequested(it) => format!("consult requested {:?} {:?}", it.target, it.mode),

@@ -27,7 +27,7 @@ pub enum Entry {
     /// A node starts an incarnation.
     Join(u8),
     /// An incarnation is evicted, even if it is alive.
-    Depose(u8),
+    Evict(u8),
     /// Incarnation `by` releases the shard in epoch `e`.
     Release { e: u8, by: u8 },
     /// An incarnation's fence is reported as stored.
@@ -118,12 +118,12 @@ fn command(entry: Entry, at: u8) -> Command {
         Entry::Free => unreachable!("unused log entries are never applied"),
         Entry::Join(node) => Command::Join(Join {
             node: format!("n{node}").as_str().into(),
-            addresses: Addresses { peer: String::new(), doors: BTreeMap::new() },
+            addresses: Addresses { peer: String::new(), listeners: BTreeMap::new() },
             zone: String::new(),
             level: 0,
             nonce: Nonce(u128::from(at)),
         }),
-        Entry::Depose(of) => Command::Depose { incarnation: incarnation_at(of), reason: Reason::Silent },
+        Entry::Evict(of) => Command::Evict { incarnation: incarnation_at(of), reason: Reason::Silent },
         Entry::Release { e, by } => Command::Release {
             shard: Shard(0),
             epoch: Epoch::new(1, u32::from(e) + 1),
@@ -172,7 +172,7 @@ impl Journal {
             return;
         }
         let incarnations = (0..ENTRIES as u8).filter(|of| now.up & (1 << of) != 0);
-        let mut next: Vec<Entry> = incarnations.map(Entry::Depose).collect();
+        let mut next: Vec<Entry> = incarnations.map(Entry::Evict).collect();
         next.extend((0..self.nodes).map(Entry::Join));
         for e in (0..self.owners).filter(|e| s.released & (1 << e) != 0) {
             let owner = now.owners[usize::from(e)];

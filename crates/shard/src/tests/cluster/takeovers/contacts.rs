@@ -93,7 +93,7 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
             }
             lost[0].store_link().cut(true);
             lost[0].cut(true);
-            fleet.depose(&owner);
+            fleet.evict(&owner);
         };
         let (acknowledged, ()) = join(callers, takeover).await;
         let reader = others[0].router.contacts();

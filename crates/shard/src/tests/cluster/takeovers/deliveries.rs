@@ -83,7 +83,7 @@ fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
         let orphans = ids.iter().filter(|id| fleet.has("b", **id) || fleet.has("c", **id)).count();
         members[1].kill();
         members[2].cut(true);
-        ["b", "c"].into_iter().for_each(|name| fleet.depose(name));
+        ["b", "c"].into_iter().for_each(|name| fleet.evict(name));
         receiver.hold(false);
         let late = join_all(ids.iter().map(|id| reply(&entry, *id, REPLIES / 2..REPLIES)));
         let (late, ()) = join(late, members[3].drain()).await;

@@ -53,7 +53,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
         }
         // The owner may not have listed or archived the last conversation yet.
         members[3].kill();
-        fleet.depose("d");
+        fleet.evict("d");
         lists(&second, &open).await;
 
         // Two nodes race to resolve each entry, and another owner crashes as soon as one is resolved.
@@ -69,7 +69,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
         let crash = async {
             until("a resolution", async || resolutions(owned[0][0]).await > 0).await;
             members[2].kill();
-            fleet.depose("c");
+            fleet.evict("c");
         };
         join(races(), crash).await;
         races().await;

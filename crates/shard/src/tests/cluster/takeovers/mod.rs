@@ -54,7 +54,7 @@ fn a_killed_owner_loses_no_acknowledged_message() {
                     tokio::task::yield_now().await;
                 }
                 members.iter().find(|member| member.name == victim).expect("the node must exist").kill();
-                fleet.depose(victim);
+                fleet.evict(victim);
             };
             join(join_all(talking), dying).await;
             members.retain(|member| member.name != victim);
@@ -77,7 +77,7 @@ fn an_isolated_owner_acknowledges_nothing_that_is_lost() {
         let cutting = async {
             acked.grows_by(200).await;
             members[1].cut(true);
-            fleet.depose("b");
+            fleet.evict("b");
             fleet.until(|shares| shares.get("a") == Some(&16)).await;
             acked.grows_by(200).await;
             members[1].cut(false);

@@ -186,7 +186,7 @@ impl Disk {
 
     /// Makes syncs report success without taking effect. This applies to the log if `log` is true, and
     /// otherwise to the database.
-    pub fn lie(&self, log: bool) {
+    pub fn ignore_syncs(&self, log: bool) {
         let mut state = self.state.lock();
         if log { state.log.lies = true } else { state.stores.iter_mut().for_each(|store| store.lies = true) }
     }

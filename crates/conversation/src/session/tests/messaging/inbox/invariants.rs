@@ -125,7 +125,7 @@ proptest! {
             if let Some(inbox) = session.inbox() {
                 assert_eq!((session.queue(), session.offered(), session.assigned()), (None, None, None));
                 let releases = |effect: &Effect| {
-                    matches!(effect, Effect::Reservation { errand: ReservationCommand::Release, .. })
+                    matches!(effect, Effect::Reservation { command: ReservationCommand::Release, .. })
                 };
                 assert!(session.effects().iter().all(|effect| releases(&effect.what)));
                 assert_eq!((inbox.open.is_none(), session.inbox.unreported), (session.is_parked(), None));

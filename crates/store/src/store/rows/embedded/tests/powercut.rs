@@ -258,10 +258,10 @@ fn a_thousand_power_failures_lose_nothing() {
 
 #[test]
 fn a_skipped_log_sync_is_detected() {
-    assert!((0..20).any(|seed| run(seed, 20, |disk| disk.lie(true)).is_err()));
+    assert!((0..20).any(|seed| run(seed, 20, |disk| disk.ignore_syncs(true)).is_err()));
 }
 
 #[test]
 fn a_skipped_database_sync_is_detected() {
-    assert!((0..20).any(|seed| run(seed, 20, |disk| disk.lie(false)).is_err()));
+    assert!((0..20).any(|seed| run(seed, 20, |disk| disk.ignore_syncs(false)).is_err()));
 }

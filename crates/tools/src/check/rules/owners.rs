@@ -4,7 +4,7 @@ use crate::check::findings::{Findings, Kind};
 use crate::check::model::Run;
 
 /// Checks every observed epoch.
-pub(super) fn judge(run: &Run, findings: &mut Findings) {
+pub(super) fn check(run: &Run, findings: &mut Findings) {
     for ((shard, epoch), names) in run.owners.iter().filter(|(_, names)| names.len() > 1) {
         let generation = epoch >> 32;
         let counter = epoch & u64::from(u32::MAX);

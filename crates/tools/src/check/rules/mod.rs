@@ -15,17 +15,17 @@ use super::findings::Findings;
 use super::model::Run;
 
 /// Runs all checks.
-pub(super) fn judge(run: &mut Run, expect: &Expect, findings: &mut Findings) {
+pub(super) fn check(run: &mut Run, expect: &Expect, findings: &mut Findings) {
     answers::settle(run, findings);
     transcripts::index(run, findings);
-    let stored_seqs = transcripts::judge(run, findings);
-    order::judge(run, &stored_seqs, findings);
-    readers::judge(run, findings);
+    let stored_seqs = transcripts::check(run, findings);
+    order::check(run, &stored_seqs, findings);
+    readers::check(run, findings);
     readers::delivered(run, findings);
-    visible::judge(run, findings);
-    capacity::judge(run, findings);
-    owners::judge(run, findings);
+    visible::check(run, findings);
+    capacity::check(run, findings);
+    owners::check(run, findings);
     if let Some(most) = expect.latest {
-        late::judge(run, most * 1_000, findings);
+        late::check(run, most * 1_000, findings);
     }
 }

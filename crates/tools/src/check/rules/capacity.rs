@@ -5,7 +5,7 @@ use crate::check::findings::{Findings, Kind};
 use crate::check::model::{AssignedPeriod, Run};
 use crate::history::Micros;
 
-pub(super) fn judge(run: &Run, findings: &mut Findings) {
+pub(super) fn check(run: &Run, findings: &mut Findings) {
     for (actor, assigned_periods) in &run.assigned_periods {
         let mut assigned_periods: Vec<&AssignedPeriod> = assigned_periods
             .iter()

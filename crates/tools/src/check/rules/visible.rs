@@ -6,7 +6,7 @@ use crate::check::model::{Named, Run, Seen};
 use crate::history::Side;
 
 /// Checks all received events.
-pub(super) fn judge(run: &Run, findings: &mut Findings) {
+pub(super) fn check(run: &Run, findings: &mut Findings) {
     for (session, seq) in &run.unmasked {
         let id = run.sessions.get(session).map_or("?", |session| &session.id);
         findings.add(Kind::Exposed, || {

@@ -42,7 +42,7 @@ fn index_view(view: &mut View, session: &str, actor: u32, findings: &mut Finding
 }
 
 /// Compares every message with every complete transcript of its session.
-pub(super) fn judge(run: &Run, findings: &mut Findings) -> StoredSeqs {
+pub(super) fn check(run: &Run, findings: &mut Findings) -> StoredSeqs {
     let mut stored_seqs = StoredSeqs::new();
     let mut occurrences: HashMap<MessageIndex, Vec<Occurrence>> = HashMap::new();
     let mut views: HashMap<u32, Views> = HashMap::new();
@@ -56,7 +56,7 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) -> StoredSeqs {
             stored_seqs.insert(index, occurrence.seq);
         }
         let whole = views.get(&message.session).copied().unwrap_or_default();
-        judge_message(run, message, &found, whole.of(message), findings);
+        check_message(run, message, &found, whole.of(message), findings);
     }
     stored_seqs
 }
@@ -106,7 +106,7 @@ fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex,
     views
 }
 
-fn judge_message(run: &Run, message: &Message, found: &[Occurrence], views: u32, findings: &mut Findings) {
+fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32, findings: &mut Findings) {
     let here = || run.place(message);
     if found.iter().any(|occurrence| occurrence.times > 1) {
         findings.add(Kind::Duplicated, || format!("{}: more than once in a transcript", here()));

@@ -9,7 +9,7 @@ use crate::check::findings::{Findings, Kind};
 use crate::check::model::{Reply, Run, Step};
 
 /// Checks every sender in every session.
-pub(super) fn judge(run: &Run, stored_seqs: &StoredSeqs, findings: &mut Findings) {
+pub(super) fn check(run: &Run, stored_seqs: &StoredSeqs, findings: &mut Findings) {
     for session in run.sessions.values() {
         for (_, presence) in &session.present {
             Sender { run, stored_seqs, acked: 0, sent: HashMap::new() }.walk(&presence.steps, findings);

@@ -11,7 +11,7 @@ const TIMER_EVENTS: [(&str, &[&str]); 2] = [
 ];
 
 /// Checks the longest complete transcript of each session. `most` is the allowed delay.
-pub(super) fn judge(run: &Run, most: Micros, findings: &mut Findings) {
+pub(super) fn check(run: &Run, most: Micros, findings: &mut Findings) {
     for session in run.sessions.values() {
         let whole = session.present.iter().map(|(_, presence)| &presence.view);
         let widest = whole.filter(|view| view.whole.is_some()).max_by_key(|view| view.events.len());

@@ -8,7 +8,7 @@ use crate::check::model::{Named, Presence, Run, Seen, Session, View};
 use crate::history::Side;
 
 /// Checks every reader of every session.
-pub(super) fn judge(run: &Run, findings: &mut Findings) {
+pub(super) fn check(run: &Run, findings: &mut Findings) {
     for session in run.sessions.values() {
         for (actor, presence) in &session.present {
             let (view, gaps) = view(run, session, *actor);
