@@ -20,11 +20,3 @@
 
 pub mod cassandra;
 pub mod node;
-
-pub use holdfast_api as edge;
-pub use holdfast_core::{
-    agent, center, codec, contact, flow, limits, masking, metrics, routing, runtime, session, shard, store,
-    text, types,
-};
-pub use holdfast_outbound::{decisions, files, json, outbound};
-pub use holdfast_tools as tools;

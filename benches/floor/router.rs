@@ -5,16 +5,16 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast::center::{Center, Source, parse};
-use holdfast::runtime::Runtime;
-use holdfast::session::event::{Event, EventKind};
-use holdfast::session::input::{Act, ActRequest};
-use holdfast::shard::api::request::{Request, Response};
-use holdfast::shard::api::{
+use holdfast_base::types::{Audience, PartyId, Seq, SessionId};
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{
     BoxFuture, Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter,
 };
-use holdfast::store::codec;
-use holdfast::types::{Audience, PartyId, Seq, SessionId};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::codec;
 use parking_lot::Mutex;
 
 use crate::insert::Insert;
@@ -96,7 +96,7 @@ impl SessionRouter for Floor {
             }
             Request::Page { session, .. } => {
                 let next = Seq(self.sessions.lock().get(&session).map_or(0, |known| known.last));
-                let phase = holdfast::session::Phase::Online;
+                let phase = holdfast_conversation::session::Phase::Online;
                 let page = EventPage { events: Vec::new(), next, more: false, phase, voices: Vec::new() };
                 Box::pin(std::future::ready(Ok(Response::Page(page))))
             }

@@ -5,14 +5,13 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use anyhow::Result;
-use holdfast::edge;
-use holdfast::edge::auth::creations::Bounds;
-use holdfast::edge::auth::token::Signer;
 use holdfast::node::assembly::{self, Build, BuiltBackend, Peering, prepare};
 use holdfast::node::config::{Role, Settings};
 use holdfast::node::lifecycle::Lifecycle;
-use holdfast::runtime::Runtime;
-use holdfast::shard::api::{BoxFuture, SessionRouter};
+use holdfast_api::auth::creations::Bounds;
+use holdfast_api::auth::token::Signer;
+use holdfast_shard_api::api::{BoxFuture, SessionRouter};
+use holdfast_store::runtime::Runtime;
 
 use crate::insert::Insert;
 use crate::router::Floor;
@@ -30,7 +29,7 @@ impl Build for Baseline {
             let router: Arc<dyn SessionRouter> = Floor::new(self.0, Arc::clone(&runtime))?;
             let bounds = Bounds { per_address: 0, per_node: 0 };
             let signer = Signer::new(&[7; 32]);
-            let shared = edge::ApiState::new(
+            let shared = holdfast_api::ApiState::new(
                 (router, signer),
                 runtime,
                 Arc::new(|_| ()),
@@ -38,7 +37,7 @@ impl Build for Baseline {
                 None,
             );
             Ok(BuiltBackend {
-                public: edge::public(shared),
+                public: holdfast_api::public(shared),
                 within: None,
                 check: Arc::new(|| Ok(())),
                 part: Box::new(|| Box::pin(std::future::ready(()))),

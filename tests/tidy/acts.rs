@@ -1,6 +1,6 @@
 //! What the compiler cannot require of an act: a way for clients to request it, a test, and its documentation.
 
-use holdfast::edge::acts::ACTS;
+use holdfast_api::acts::ACTS;
 
 use super::tree::{File, Tree, expect_none};
 

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use holdfast::center::level::{FLOOR, NEWEST};
-use holdfast::center::{self, TableInfo};
-use holdfast::store::rows::Table;
+use holdfast_config::center::level::{FLOOR, NEWEST};
+use holdfast_config::center::{self, TableInfo};
+use holdfast_store::store::rows::Table;
 use regex::Regex;
 
 use super::documents::generated::current;

@@ -1,10 +1,10 @@
 //! The manual shows the policy's permission table, and no staff handler goes around the policy.
 
-use holdfast::center::{Center, StaffRole};
-use holdfast::edge::policy::{Permission, Reach, Rights};
-use holdfast::session::event::Actor;
-use holdfast::shard::api::Principal;
-use holdfast::types::AgentId;
+use holdfast_api::policy::{Permission, Reach, Rights};
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Center, StaffRole};
+use holdfast_conversation::session::event::Actor;
+use holdfast_shard_api::api::Principal;
 
 use super::tree::{Tree, expect_none};
 
@@ -46,8 +46,8 @@ fn the_manual_has_the_permission_table_of_the_policy() {
         accounts.iter().chain(&keys).map(|who| Rights::new(&Center::default(), who)).collect();
     columns.insert(1, Rights::at_least(&accounts[0]));
     let text = concat!(include_str!("../../config/demo.toml"), "[privacy]\nteam_reading = true");
-    let team =
-        holdfast::center::parse(&[holdfast::center::Source { name: "team.toml", text }]).expect("valid");
+    let team = holdfast_config::center::parse(&[holdfast_config::center::Source { name: "team.toml", text }])
+        .expect("valid");
     columns.insert(1, Rights::new(&team, &accounts[0]));
     let mut table =
         "| Permission | Agent | Team agent | Bot | Supervisor | Admin | Agent key | Supervisor key | Admin key |\n\

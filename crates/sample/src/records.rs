@@ -3,7 +3,7 @@
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_conversation::agent::AgentDay;
 use holdfast_conversation::session::Session;
-use holdfast_shard_api::{index_names, record_month};
+use holdfast_shard_api::history::records::{index_names, month as record_month};
 use holdfast_store::store::codec::{encode_agent, encode_head, encode_session};
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::record::{self, Parts, RecordHead};

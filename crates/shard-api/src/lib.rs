@@ -22,17 +22,3 @@ pub mod wire;
 
 // The derive macros expand to `crate::codec`.
 use holdfast_base::codec;
-
-pub use config::accounts::preferences;
-pub use config::accounts::security as account_security;
-pub use config::documents::Documents;
-pub use config::off_thread;
-pub use config::passwords::{password_mark, password_overrides, restore_password_overrides};
-pub use config::secrets::read_secret_files;
-pub use config::versions::stored_level;
-pub use history::record_pages::is_cursor;
-pub use history::records::{FIRST_RECORD, next_month as next_record_month};
-pub use history::records::{index_names, matches as record_matches, month as record_month};
-pub use history::redaction::unlist_redacted;
-pub use history::threads::{following as thread_following, successor as thread_successor};
-pub use history::workbins::{Hint as ListHint, rows as dated_workbin_rows};

@@ -1,7 +1,7 @@
 //! Journal ownership. One worker task per shard runs the state machines of the journals that this node owns,
 //! and the [`router`] sends each request to its owner.
 //!
-//! It imports the layers up to `shard-api`, which it re-exports, and knows no client wire format. Start at
+//! It imports the layers up to `shard-api`, and knows no client wire format. Start at
 //! `worker/requests/`, and follow an event through `worker/append.rs` and `worker/publish.rs`. Each module
 //! may use those above it:
 //!
@@ -43,7 +43,6 @@ mod tests;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod worker;
 
-pub use holdfast_shard_api::*;
 pub use start::cluster::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
 pub use start::edge::start_edge;
 pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching};

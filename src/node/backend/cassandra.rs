@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use anyhow::bail;
 use holdfast_base::limits;
-use holdfast_core::shard::fence::CheckPace;
 use holdfast_encryption::rows::RowCipher;
+use holdfast_shard::fence::CheckPace;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::BoxFuture;

@@ -4,9 +4,8 @@ use std::sync::Arc;
 
 use anyhow::Context as _;
 use holdfast_base::limits;
-use holdfast_core::shard;
-use holdfast_core::shard::fence::CheckPace;
 use holdfast_outbound::outbound::Outbound;
+use holdfast_shard::fence::CheckPace;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::BoxFuture;
@@ -37,9 +36,14 @@ pub(super) async fn start(
     let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::sign));
-    let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
-    let shards =
-        shard::start_reaching(runtime.clone(), rows.clone(), pace, outside.clone(), settings.local());
+    let pace = holdfast_shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
+    let shards = holdfast_shard::start_reaching(
+        runtime.clone(),
+        rows.clone(),
+        pace,
+        outside.clone(),
+        settings.local(),
+    );
     let shards = shards.await.context("cannot start the shards")?;
     let rewriter = Rewriter { store: store.clone(), runtime: runtime.clone() };
     runtime.spawn(Box::pin(rewriter.clone().run_weekly(directory.join("store.redb"))));

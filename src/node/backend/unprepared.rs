@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
-use holdfast_core::shard::generation;
 use holdfast_outbound::decisions::{DecisionLog, Location, is_store_behind, last_served};
+use holdfast_shard::generation;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::StoreStatus;

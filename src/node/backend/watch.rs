@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_core::shard::generation::{self, Change};
 use holdfast_encryption::rows::{Encrypted, RowCipher};
+use holdfast_shard::generation::{self, Change};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;

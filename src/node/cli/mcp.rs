@@ -9,7 +9,7 @@ use clap::{Args, Subcommand};
 use holdfast_base::text::normalize::{hint, is_invisible};
 use holdfast_config::center::integrations::schema::remove_unsupported_patterns;
 use holdfast_outbound::outbound::Outbound;
-use holdfast_shard_api::read_secret_files;
+use holdfast_shard_api::config::secrets::read_secret_files;
 use holdfast_store::runtime::SystemRuntime;
 use serde_json::{Value, json};
 

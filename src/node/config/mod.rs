@@ -22,9 +22,6 @@ mod validate;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 
-use secrecy::SecretString;
-use serde::{Deserialize, Serialize};
-
 pub use addresses::{AddressList, Networks, Origins};
 pub use admin::Admin;
 pub use cassandra::Cassandra;
@@ -37,6 +34,8 @@ pub use keys::{KEYS, Key, table};
 pub use layers::{DEFAULT_FILE, Flags, Sources, load};
 pub use role::Role;
 pub use search::Search;
+use secrecy::SecretString;
+use serde::{Deserialize, Serialize};
 pub use units::{ByteSize, Millis};
 
 /// All process settings.
@@ -134,8 +133,8 @@ impl Settings {
 
     /// The process settings that supplement the contact center configuration.
     #[must_use]
-    pub fn local(&self) -> holdfast_core::shard::LocalSettings {
-        holdfast_core::shard::LocalSettings {
+    pub fn local(&self) -> holdfast_shard::LocalSettings {
+        holdfast_shard::LocalSettings {
             secret_directory: self.secrets.directory.clone(),
             public_url: self.messaging.public_url.as_ref().map(|url| url.trim_end_matches('/').to_owned()),
         }
@@ -257,7 +256,7 @@ pub struct Create {
 /// `[log]`: the log level and format.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Log {
-    /// A level, or `tracing` filters such as `info,holdfast::shard=debug`.
+    /// A level, or `tracing` filters such as `info,holdfast_shard=debug`.
     pub level: String,
     pub format: LogFormat,
 }

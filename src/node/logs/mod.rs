@@ -6,6 +6,7 @@ mod traces;
 
 use std::io::IsTerminal as _;
 
+pub use traces::{TraceError, Traces};
 use tracing::{Level, Metadata};
 use tracing_subscriber::filter::{FilterExt as _, LevelFilter, filter_fn};
 use tracing_subscriber::layer::{Filter, SubscriberExt as _};
@@ -13,8 +14,6 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 use tracing_subscriber::{EnvFilter, Layer as _, Registry};
 
 use super::config::{LogFormat, Settings};
-
-pub use traces::{TraceError, Traces};
 
 /// The default log levels of libraries. `log.level` can override a level by naming the same target.
 ///
@@ -97,9 +96,7 @@ mod tests {
 
     #[test]
     fn the_documented_filter_selects_the_shard_crate() {
-        assert!(
-            std::any::type_name::<holdfast_core::shard::fence::CheckPace>().starts_with("holdfast_shard::")
-        );
+        assert!(std::any::type_name::<holdfast_shard::fence::CheckPace>().starts_with("holdfast_shard::"));
         let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink);
         let lines = lines.with_filter(log_filter("info,holdfast::shard=debug,holdfast_api=debug"));
         tracing::subscriber::with_default(Registry::default().with(lines), || {

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::limits;
-use holdfast::runtime::{Runtime, SystemRuntime};
-use holdfast::store::rows::contract::whole;
-use holdfast::store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};
+use holdfast_base::limits;
+use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_store::store::rows::contract::whole;
+use holdfast_store::store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};
 
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
 use crate::{contact_points, keyspace};

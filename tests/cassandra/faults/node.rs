@@ -7,14 +7,13 @@ use std::time::Duration;
 use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::schema::runner::{MigrationConfig, Runner};
-use holdfast::runtime::SystemRuntime;
-use holdfast::tools::corpus;
-use holdfast::tools::load::{self, Content, Credential, Pace, Transport};
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_tools::corpus;
+use holdfast_tools::load::{self, Content, Credential, Pace, Transport};
 
 use super::fixture::{of_reads, of_writes};
-use crate::contact_points;
-use crate::keyspace;
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
+use crate::{contact_points, keyspace};
 
 #[expect(dead_code, reason = "this module is shared with the end-to-end tests, which use the rest")]
 #[path = "../../it/support/mod.rs"]

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::{join, join_all};
-use holdfast::limits;
-use holdfast::store::rows::contract::put;
-use holdfast::store::rows::{Batch, Rows, Table, WriteError, WriteRejection};
+use holdfast_base::limits;
+use holdfast_store::store::rows::contract::put;
+use holdfast_store::store::rows::{Batch, Rows, Table, WriteError, WriteRejection};
 use tokio::time::Instant;
 
 use super::fixture::{Fixture, in_time, write};

@@ -3,9 +3,9 @@
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-use holdfast::limits;
-use holdfast::store::rows::contract::{put, whole};
-use holdfast::store::rows::{Rows, Slice, Table};
+use holdfast_base::limits;
+use holdfast_store::store::rows::contract::{put, whole};
+use holdfast_store::store::rows::{Rows, Slice, Table};
 
 use super::fixture::{Fixture, in_time, of_reads, promised, write};
 use crate::proxy::{Action, Fault, On};

@@ -5,10 +5,10 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::limits;
-use holdfast::runtime::SystemRuntime;
-use holdfast::store::rows::contract::{put, whole};
-use holdfast::store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
+use holdfast_base::limits;
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::rows::contract::{put, whole};
+use holdfast_store::store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
 
 use super::wire::Wire;
 use crate::{contact_points, keyspace};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast::cassandra::preflight::checks::CODES;
 use holdfast::cassandra::preflight::{self, ClusterConfig, Facts, Finding, Severity};
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::shard::generation::{self, Change, GenerationError};
+use holdfast_shard::generation::{self, Change, GenerationError};
 
 use super::fresh::Fresh;
 

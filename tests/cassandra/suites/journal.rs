@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::SystemRuntime;
-use holdfast::store::contract::{self, Fixture};
-use holdfast::store::rows::Rows;
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::contract::{self, Fixture};
+use holdfast_store::store::rows::Rows;
 
 use crate::{contact_points, keyspace};
 

@@ -2,12 +2,12 @@
 
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::SystemRuntime;
-use holdfast::store::journal::record::{index, index_key, index_partition};
-use holdfast::store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
-use holdfast::store::rows::contract::whole;
-use holdfast::store::rows::{Batch, Rows, Slice, Table};
-use holdfast::types::{JournalId, SessionId, Time};
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::journal::record::{index, index_key, index_partition};
+use holdfast_store::store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
+use holdfast_store::store::rows::contract::whole;
+use holdfast_store::store::rows::{Batch, Rows, Slice, Table};
 
 use crate::{contact_points, keyspace};
 

@@ -1,11 +1,11 @@
 //! The rows suite on the Cassandra adapter.
 
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::runtime::SystemRuntime;
-use holdfast::store::rows::contract::{self, Fixture};
-use holdfast::store::rows::{Batch, Table};
 use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::rows::contract::{self, Fixture};
+use holdfast_store::store::rows::{Batch, Table};
 
 use crate::{contact_points, keyspace};
 

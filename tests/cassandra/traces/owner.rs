@@ -5,15 +5,15 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use holdfast::store::journal::adopt::{self, Adopted, Read, Verdict};
-use holdfast::store::journal::checkpoint::Checkpoint;
-use holdfast::store::journal::epoch_start::{Chain, EpochStart};
-use holdfast::store::journal::lists::{ListClock, ListPosition};
-use holdfast::store::journal::row::Stored;
-use holdfast::store::journal::window::{Part, publishable};
-use holdfast::store::journal::{Epoch, claim, keys, record};
-use holdfast::store::rows::{FenceKey, FenceState, Mutation, Row, Table};
-use holdfast::types::Seq;
+use holdfast_base::types::Seq;
+use holdfast_store::store::journal::adopt::{self, Adopted, Read, Verdict};
+use holdfast_store::store::journal::checkpoint::Checkpoint;
+use holdfast_store::store::journal::epoch_start::{Chain, EpochStart};
+use holdfast_store::store::journal::lists::{ListClock, ListPosition};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::window::{Part, publishable};
+use holdfast_store::store::journal::{Epoch, claim, keys, record};
+use holdfast_store::store::rows::{FenceKey, FenceState, Mutation, Row, Table};
 
 use super::flight::Flight;
 use super::testbed::{Pair, Play};

@@ -7,8 +7,8 @@ use super::scripts;
 
 /// The sources that define the mutations.
 const MODELS: [&str; 2] = [
-    include_str!("../../../crates/core/tests/model/journal/config.rs"),
-    include_str!("../../../crates/core/tests/model/list/mod.rs"),
+    include_str!("../../../crates/sim/tests/model/journal/config.rs"),
+    include_str!("../../../crates/sim/tests/model/list/mod.rs"),
 ];
 
 /// The traces in `docs/protocol.md`. Letters distinguish the parts of a trace.

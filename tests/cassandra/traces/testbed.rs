@@ -11,11 +11,13 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{self, Cassandra};
-use holdfast::runtime::{SystemRuntime, oneshot};
-use holdfast::store::journal::lists::{self, ListPosition};
-use holdfast::store::reading;
-use holdfast::store::rows::{Batch, FenceKey, FenceState, Mutation, ReadError, Row, Rows, Table, fences};
-use holdfast::types::{JournalId, SessionId, Time};
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_store::runtime::{SystemRuntime, oneshot};
+use holdfast_store::store::journal::lists::{self, ListPosition};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{
+    Batch, FenceKey, FenceState, Mutation, ReadError, Row, Rows, Table, fences,
+};
 use tokio::sync::Semaphore;
 
 use super::flight::Flight;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast::store::rows::{
+use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use holdfast::outbound::Failure;
-use holdfast::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
-use holdfast::outbound::mcp::response::EventStream;
-use holdfast::shard::api::outbound::Answer;
+use holdfast_outbound::outbound::Failure;
+use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
+use holdfast_outbound::outbound::mcp::response::EventStream;
+use holdfast_shard_api::api::outbound::Answer;
 
 use super::Reader;
 

@@ -1,15 +1,14 @@
 //! Input from clients and operators: request bodies, WebSocket frames, configuration files and load
 //! histories.
 
-use holdfast::center::{Source, parse};
-use holdfast::edge::acts::{ACTS, parse_frame};
-use holdfast::edge::http::Surface;
-use holdfast::edge::http::body;
-use holdfast::json::acts::ActBody as _;
-use holdfast::json::frames::Frame;
-use holdfast::json::{bodies, time};
-use holdfast::tools::history;
-use holdfast::types::{ReservationId, SessionId};
+use holdfast_api::acts::{ACTS, parse_frame};
+use holdfast_api::http::{Surface, body};
+use holdfast_base::types::{ReservationId, SessionId};
+use holdfast_config::center::{Source, parse};
+use holdfast_outbound::json::acts::ActBody as _;
+use holdfast_outbound::json::frames::Frame;
+use holdfast_outbound::json::{bodies, time};
+use holdfast_tools::history;
 
 use super::Reader;
 

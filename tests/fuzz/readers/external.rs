@@ -2,9 +2,9 @@
 
 use std::sync::LazyLock;
 
-use holdfast::center::{Center, Source, parse};
-use holdfast::edge::auth::oidc::Claims;
-use holdfast::files::scanner::{self, Verdict};
+use holdfast_api::auth::oidc::Claims;
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_outbound::files::scanner::{self, Verdict};
 
 use super::Reader;
 

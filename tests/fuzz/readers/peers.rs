@@ -1,10 +1,10 @@
 //! The peer protocol's frames, whose sender may run an adjacent release.
 
 use bytes::Bytes;
-use holdfast::shard::api::overview::SessionFilter;
-use holdfast::shard::api::request::Request;
-use holdfast::shard::router::{StreamFrame, StreamOpen};
-use holdfast::shard::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
+use holdfast_shard::router::{StreamFrame, StreamOpen};
+use holdfast_shard_api::api::overview::SessionFilter;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
 
 use super::{Reader, same};
 

@@ -3,39 +3,39 @@
 use std::sync::LazyLock;
 
 use bytes::Bytes;
-use holdfast::agent::event::AgentInput;
-use holdfast::agent::{AgentDay, DevicePresence};
-use holdfast::center::{Center, Source, parse};
-use holdfast::contact::{Item, Link, Note, Profile};
-use holdfast::session::input::Input;
-use holdfast::session::{DecisionContext, Presence, Session};
-use holdfast::store::codec::cluster::Cluster;
-use holdfast::store::codec::{
+use holdfast_base::types::{AgentId, Seq, SessionId, Time};
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_conversation::agent::{AgentDay, DevicePresence};
+use holdfast_conversation::contact::{Item, Link, Note, Profile};
+use holdfast_conversation::session::input::Input;
+use holdfast_conversation::session::{DecisionContext, Presence, Session};
+use holdfast_reports::{IntervalRow, Vector};
+use holdfast_store::store::codec::cluster::Cluster;
+use holdfast_store::store::codec::{
     decode_agent, decode_agent_event, decode_event, decode_head, decode_session, encode_agent,
     encode_agent_event, encode_event, encode_head, encode_session,
 };
-use holdfast::store::contacts::rows::decode;
-use holdfast::store::journal::checkpoint::Checkpoint;
-use holdfast::store::journal::epoch_start::EpochStart;
-use holdfast::store::journal::record::{RecordHead, parse_index_key, read_part};
-use holdfast::store::journal::row::{Stored, WriterState};
-use holdfast::store::journal::{keys, lists};
-use holdfast::store::rows::fences;
-use holdfast::types::{AgentId, Seq, SessionId, Time};
-use holdfast_reports::{IntervalRow, Vector};
+use holdfast_store::store::contacts::rows::decode;
+use holdfast_store::store::journal::checkpoint::Checkpoint;
+use holdfast_store::store::journal::epoch_start::EpochStart;
+use holdfast_store::store::journal::record::{RecordHead, parse_index_key, read_part};
+use holdfast_store::store::journal::row::{Stored, WriterState};
+use holdfast_store::store::journal::{keys, lists};
+use holdfast_store::store::rows::fences;
 
 use super::{Reader, same, several};
 
 pub const READERS: [(&str, Reader); 14] = [
     ("privacy-rows", holdfast_privacy::fuzz_row),
     ("store-status", |bytes| {
-        use holdfast::store::status::StoreStatus;
+        use holdfast_store::store::status::StoreStatus;
         if let Ok(status) = StoreStatus::from_bytes(bytes) {
             assert!(StoreStatus::from_bytes(&status.to_bytes()).is_ok_and(|again| again == status));
         }
     }),
     ("decision", |bytes| {
-        use holdfast::decisions::Decision;
+        use holdfast_outbound::decisions::Decision;
         if let Ok(decision) = Decision::from_bytes(bytes) {
             assert!(Decision::from_bytes(&decision.to_bytes()).is_ok_and(|again| again == decision));
         }
@@ -62,7 +62,7 @@ pub const READERS: [(&str, Reader); 14] = [
     }),
     ("report-rows", |bytes| {
         let _ = (Vector::decode(bytes).is_ok(), IntervalRow::decode(bytes).is_ok());
-        let _ = holdfast::shard::account_security::AccountSecurity::from_bytes(bytes).is_ok();
+        let _ = holdfast_shard_api::config::accounts::security::AccountSecurity::from_bytes(bytes).is_ok();
         same(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
     }),
 ];
@@ -93,12 +93,12 @@ fn session_replay(bytes: &[u8]) {
     let _ = session.effects();
     let service = &CENTER.services["support"];
     let queue = &CENTER.queues["support"];
-    let masks = holdfast::masking::Masks::default();
+    let masks = holdfast_base::masking::Masks::default();
     let rules = DecisionContext {
         service,
         queue,
         open: true,
-        closed_at: holdfast::types::Time(0),
+        closed_at: holdfast_base::types::Time(0),
         restored_at: None,
         staffed: true,
         waiting: 0,

@@ -2,13 +2,13 @@
 
 use std::sync::LazyLock;
 
-use holdfast::center::Center;
-use holdfast::contact::{IdentifierKind, Reading};
-use holdfast::edge::http::params::Params;
-use holdfast::masking::{Masks, known_names};
-use holdfast::store::contacts::HistoryCursor;
+use holdfast_api::http::params::Params;
+use holdfast_base::masking::{Masks, known_names};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{IdentifierKind, Reading};
 use holdfast_reports::local::{Period, Zone};
 use holdfast_search::{Hit, excerpts};
+use holdfast_store::store::contacts::HistoryCursor;
 
 use super::Reader;
 
@@ -48,14 +48,14 @@ fn masking(text: &str) {
 fn parameters(text: &str) {
     let _ = Params::read(text, &["from", "q", "contact.KEY"].map(String::from)).is_ok();
     let _ = (Hit::from_cursor(text), HistoryCursor::parse(text), holdfast_audit::Cursor::parse(text));
-    let _ = (holdfast_statistics::query::Cursor::parse(text), holdfast::json::time::parse_end(text));
+    let _ = (holdfast_statistics::query::Cursor::parse(text), holdfast_outbound::json::time::parse_end(text));
     let zone = Zone::named(text).or_else(|_| Zone::named("Australia/Lord_Howe")).expect("a zone");
     let (from, to) = text.split_once(' ').unwrap_or((text, text));
     let _ = Period::parse(zone, from, to).is_ok();
 }
 
 fn editor(bytes: &[u8]) {
-    let Ok(text) = holdfast::text::encoding::text(bytes) else { return };
+    let Ok(text) = holdfast_base::text::encoding::text(bytes) else { return };
     let name = text.split_once("[[flow.").and_then(|(_, rest)| rest.split(']').next()).unwrap_or_default();
     if let Ok(mut flow) = holdfast_editor::FlowText::parse(name, &text) {
         flow.steps.as_array_mut().expect("steps are a list").reverse();

@@ -1,8 +1,8 @@
 //! Only admins reach the admin API, on every operation that the OpenAPI documents describe.
 
-use holdfast::edge::http::Surface;
-use holdfast::edge::{self, auth};
 use holdfast::node::ops;
+use holdfast_api::auth;
+use holdfast_api::http::Surface;
 use serde_json::Value;
 
 use super::support::{account, admin, audit_entries, start};
@@ -42,10 +42,10 @@ async fn every_admin_operation_rejects_everyone_but_admins() {
         ("a supervisor", Agent::sign_in(&node, "sam").await.token, 403),
         ("a key without the role", SUPERVISOR_KEY.to_owned(), 403),
     ];
-    let both = operations(&edge::openapi(Surface::Staff));
+    let both = operations(&holdfast_api::openapi(Surface::Staff));
     let ops_only = operations(&ops::openapi());
     assert!(both.contains(&("GET".to_owned(), "/v1/admin/audit".to_owned())), "{both:?}");
-    assert_eq!(operations(&edge::openapi(Surface::Public)), []);
+    assert_eq!(operations(&holdfast_api::openapi(Surface::Public)), []);
 
     let on_staff = both.iter().map(|operation| (node.staff(), operation));
     let on_ops = both.iter().chain(&ops_only).map(|operation| (node.ops(), operation));

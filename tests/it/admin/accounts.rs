@@ -1,10 +1,10 @@
 //! Links, the second factor and the language, across restarts. The browser test
 //! `accounts/api.mjs` adds email, an independent authenticator and a cluster.
 
-use holdfast::edge::auth::keys::hex;
-use holdfast::edge::auth::password::temporary;
-use holdfast::shard::account_security::AccountSecurity;
-use holdfast::types::Time;
+use holdfast_api::auth::keys::hex;
+use holdfast_api::auth::password::temporary;
+use holdfast_base::types::Time;
+use holdfast_shard_api::config::accounts::security::AccountSecurity;
 use serde_json::{Value, json};
 
 use super::support::{PASSWORD_HASH, account, admin, start};

@@ -56,7 +56,7 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
     };
     assert_eq!(
         staff("GET", "/v1/admin/config").send().await.good()["level"],
-        holdfast::center::level::NEWEST
+        holdfast_config::center::level::NEWEST
     );
     let edits = json!({ "edits": [
         { "section": "queue", "name": "help", "create": true, "set": { "unit": "main" } },

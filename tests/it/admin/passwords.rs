@@ -1,6 +1,6 @@
 //! Passwords that agents choose, temporary passwords, and signing an agent out everywhere.
 
-use holdfast::edge::auth::password::{TemporaryPassword, temporary};
+use holdfast_api::auth::password::{TemporaryPassword, temporary};
 use serde_json::json;
 
 use super::support::{PASSWORD_HASH, account, admin, audit_entries, start};

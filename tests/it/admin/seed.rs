@@ -1,6 +1,6 @@
 //! What a start does with changed `--center` files, and with a store that began as the demo.
 
-use holdfast::edge::auth::password::temporary;
+use holdfast_api::auth::password::temporary;
 use serde_json::json;
 
 use super::revoked::{set, signs_in};

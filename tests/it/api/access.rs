@@ -17,7 +17,7 @@ fn center(rights: Option<&str>) -> String {
     let Some(rights) = rights else { return usual };
     let password = usual.lines().find(|line| line.starts_with("password_hash")).expect("a hash");
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, WALL_KEY.as_bytes());
-    let hash = holdfast::edge::auth::keys::hex(hash.as_ref());
+    let hash = holdfast_api::auth::keys::hex(hash.as_ref());
     format!(
         "{usual}[agent.sam]\nnick = \"Sam\"\n{password}\n{rights}\n[key.wall]\nkey_sha256 = \"{hash}\"\n{rights}\n"
     )

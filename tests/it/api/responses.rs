@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use holdfast::edge::responses::{Known, find, read, read_change, read_stored};
+use holdfast_api::responses::{Known, find, read, read_change, read_stored};
 use serde_json::json;
 
 use crate::support::http::{Answer, http_request};

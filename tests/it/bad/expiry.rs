@@ -1,15 +1,15 @@
 //! Tokens that expire.
 
+use holdfast_api::auth::token::{Claim, Signer};
+use holdfast_base::types::{PartyId, SessionId, Time};
+use holdfast_store::store::codec::cluster::Cluster;
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Rows as _, Slice, Table};
 use serde_json::json;
 
 use super::input::refused;
 use crate::support::http::http_request;
 use crate::support::{Customer, Node, Socket};
-use holdfast::edge::auth::token::{Claim, Signer};
-use holdfast::store::codec::cluster::Cluster;
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Rows as _, Slice, Table};
-use holdfast::types::{PartyId, SessionId, Time};
 
 /// Returns a token signer that uses the secret from the node's store. The node must be stopped.
 pub async fn signer(node: &Node) -> Signer {

@@ -8,26 +8,26 @@ use std::time::Duration;
 use axum::Router;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt as _};
-use holdfast::edge::auth::creations::Bounds;
-use holdfast::edge::auth::token::Signer;
-use holdfast::edge::http::address::Proxies;
-use holdfast::edge::{self, ApiState};
-use holdfast::runtime::paused::Clock;
-use holdfast::runtime::{Runtime as _, mpsc, watch};
-use holdfast::shard::api::nodes::{Method, NoResponse, Peers};
-use holdfast::shard::api::outbound::NoOutbound;
-use holdfast::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
-use holdfast::shard::api::{BoxFuture, StaffRouter};
-use holdfast::shard::fence::CheckPace;
-use holdfast::shard::router::PeerServer;
-use holdfast::shard::takeovers::TakeoverLog;
-use holdfast::shard::{ClusterNode, LocalSettings, NodeIdentity, Ports, generation, start_cluster_node};
-use holdfast::store::rows::doubles::{FaultyRows, Memory};
-use holdfast::types::{JournalId, Time};
+use holdfast_api::ApiState;
+use holdfast_api::auth::creations::Bounds;
+use holdfast_api::auth::token::Signer;
+use holdfast_api::http::address::Proxies;
+use holdfast_base::types::{JournalId, Time};
 use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
 use holdfast_indexer::{IndexPeers, Indexer, Options};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob};
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard::router::PeerServer;
+use holdfast_shard::takeovers::TakeoverLog;
+use holdfast_shard::{ClusterNode, LocalSettings, NodeIdentity, Ports, generation, start_cluster_node};
+use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
+use holdfast_shard_api::api::outbound::NoOutbound;
+use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
+use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::{Finalizer, MaintenanceTask, ServiceLevelMetrics};
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::runtime::{Runtime as _, mpsc, watch};
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 use parking_lot::Mutex;
 use tempfile::TempDir;
 
@@ -127,8 +127,8 @@ impl Cluster {
             limits,
             None,
         );
-        let public = edge::public(api.clone());
-        let staff = edge::staff(api, router.clone(), &[]);
+        let public = holdfast_api::public(api.clone());
+        let staff = holdfast_api::staff(api, router.clone(), &[]);
         self.nodes.push(Member { router, public, staff, indexer, _running: running, directory });
     }
 }

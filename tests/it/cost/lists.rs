@@ -1,14 +1,14 @@
 //! Record lists are cheap, and still complete.
 
 use bytes::Bytes;
-use holdfast::session::{Head, RecordState, Session};
-use holdfast::shard::api::background::import::RecordImport;
-use holdfast::shard::api::request::Request;
-use holdfast::shard::record_month;
-use holdfast::store::codec::encode_head;
-use holdfast::store::journal::record;
-use holdfast::store::rows::Table;
-use holdfast::types::{JournalId, SessionId, Time};
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_conversation::session::{Head, RecordState, Session};
+use holdfast_shard_api::api::background::import::RecordImport;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::history::records::month as record_month;
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::journal::record;
+use holdfast_store::store::rows::Table;
 use serde_json::Value;
 
 use super::cluster::{Cluster, START};

@@ -16,15 +16,15 @@ use axum::Router;
 use axum::body::Body;
 use axum::http::Request;
 use futures_util::future::join_all;
-use holdfast::runtime::{Runtime as _, SystemRuntime};
-use holdfast::store::rows::{BoxFuture, Mutation, Table};
+use holdfast_store::runtime::{Runtime as _, SystemRuntime};
+use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use self::cluster::Cluster;
 use crate::support::node::KEY;
 
-const NEWEST: [u32; 3] = [holdfast::center::level::NEWEST; 3];
+const NEWEST: [u32; 3] = [holdfast_config::center::level::NEWEST; 3];
 const ROUND_TRIP_MS: u64 = 20;
 
 #[derive(Debug, Default)]

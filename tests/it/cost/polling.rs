@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast::center::sign_in::Revocation;
-use holdfast::runtime::Runtime as _;
-use holdfast::store::rows::{Mutation, Table};
-use holdfast::types::AgentId;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::sign_in::Revocation;
+use holdfast_store::runtime::Runtime as _;
+use holdfast_store::store::rows::{Mutation, Table};
 
 use super::NEWEST;
 use super::cluster::{Cluster, START};

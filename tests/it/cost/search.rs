@@ -1,8 +1,8 @@
 //! What search indexes read from the store as a cluster grows, and when one of them is lost.
 
-use holdfast::store::rows::Table;
 use holdfast_indexer::{Kind, Search, Status, parse_query};
 use holdfast_search::Request;
+use holdfast_store::store::rows::Table;
 
 use super::cluster::{Cluster, Member, VOTERS};
 use super::{Cost, NEWEST};

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use holdfast::store::journal::row::Stored;
-use holdfast::store::journal::{Epoch, claim};
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Batch, Rows};
-use holdfast::types::{JournalId, Seq, SessionId};
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::{Epoch, claim};
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Batch, Rows};
 
 use super::super::support::customer::texts;
 use super::super::support::{Customer, Node};

@@ -3,10 +3,9 @@
 use axum::body::Body;
 use axum::extract::Request;
 use futures_util::FutureExt as _;
-use holdfast::types::{PartyId, SessionId};
+use holdfast_base::types::{PartyId, SessionId};
 use rustix::process::Signal;
 use serde_json::json;
-
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tower::ServiceExt as _;
@@ -108,7 +107,7 @@ async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
         .header("sec-websocket-key", "AAAAAAAAAAAAAAAAAAAAAA==")
         .extension(hyper::upgrade::on(Request::new(())));
     let handshake = handshake.body(Body::empty()).expect("a request");
-    let response = holdfast::edge::public(api.clone()).oneshot(handshake).await.expect("a response");
+    let response = holdfast_api::public(api.clone()).oneshot(handshake).await.expect("a response");
     assert_eq!(response.status(), 101);
 
     let mut shutdown = std::pin::pin!(api.close());

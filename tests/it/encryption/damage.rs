@@ -3,11 +3,11 @@
 use std::fs;
 
 use bytes::Bytes;
-use holdfast::store::journal::keys;
-use holdfast::store::rows::contract::{put_at, whole};
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Batch, Rows, Table};
-use holdfast::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::contract::{put_at, whole};
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Batch, Rows, Table};
 
 use super::encrypted;
 use super::formats::flipped;

@@ -4,16 +4,16 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast::store::contract::{self as journal_contract, sizes, takeovers};
-use holdfast::store::rows::contract::{self, Fixture, put, put_at, row, whole};
-use holdfast::store::rows::doubles::{FaultyRows, Memory};
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Rows, Table};
-use holdfast::types::SessionId;
+use holdfast_base::types::SessionId;
 use holdfast_encryption::cipher::NonceCipher;
 use holdfast_encryption::files::{FileCipher, STORED_CHUNK_BYTES};
 use holdfast_encryption::keys::{KeyRow, WrappedKey};
 use holdfast_encryption::rows::{Encrypted, RowCipher, SMS_CURSOR};
+use holdfast_store::store::contract::{self as journal_contract, sizes, takeovers};
+use holdfast_store::store::rows::contract::{self, Fixture, put, put_at, row, whole};
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Rows, Table};
 
 use super::key;
 

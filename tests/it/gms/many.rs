@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use holdfast::text::normalize::lines;
-use holdfast::tools::corpus::{self, Conversation};
-use holdfast::tools::history::Side;
+use holdfast_base::text::normalize::lines;
+use holdfast_tools::corpus::{self, Conversation};
+use holdfast_tools::history::Side;
 use serde_json::json;
 use tokio::task::JoinSet;
 

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use holdfast::codec::{Fields, Row, Store, Writer};
-use holdfast::session::event::{
+use holdfast_base::codec::{Fields, Row, Store, Writer};
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
+use holdfast_conversation::session::event::{
     Actor, AttachmentPending, ChannelOrigin, DeliveryOutcome, DeliveryReason, DeliveryRecorded,
     DeliveryTarget, DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested,
     SessionInit, StepState, TargetId, TargetKind,
 };
-use holdfast::session::{Session, email};
-use holdfast::store::addresses::{AutomaticEmail, StoredFlags};
-use holdfast::store::codec::{decode_event, decode_session, encode_session};
-use holdfast::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
+use holdfast_conversation::session::{Session, email};
 use holdfast_mail::{ReplyToken, ServiceHash, Thread, TokenKey};
+use holdfast_store::store::addresses::{AutomaticEmail, StoredFlags};
+use holdfast_store::store::codec::{decode_event, decode_session, encode_session};
 
 fn golden(name: &str) -> Vec<u8> {
     let lines = std::fs::read_to_string("tests/golden/email_v1.hex").expect("the golden file");

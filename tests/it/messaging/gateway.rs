@@ -11,9 +11,8 @@ use axum::body::{Body, Bytes};
 use axum::extract::Request;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
-use holdfast::edge;
-use holdfast::runtime::SystemRuntime;
 use holdfast_simulator::{Action, Fault, Kind};
+use holdfast_store::runtime::SystemRuntime;
 use jsonwebtoken::{EncodingKey, Header};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
@@ -321,10 +320,10 @@ async fn an_edge_passes_webhooks_to_a_node() {
     router.apply_center(0, text_of_center).await.expect("applied");
     let node = inner.api();
     let edge = inner.api();
-    edge::routes::providers::start(&node, router.clone(), inner.rows.clone());
+    holdfast_api::routes::providers::start(&node, router.clone(), inner.rows.clone());
     let tunnel = Arc::new(Mutex::new(None));
     edge.file_relay.get_or_init(|| Box::new(Tunnel(tunnel.clone())));
-    let public = edge::public(edge);
+    let public = holdfast_api::public(edge);
     let body = batch(&[("wa", vec![text("12025550101", "in-1")])]);
     let status = async |signed: &str| {
         let request =
@@ -334,7 +333,7 @@ async fn an_edge_passes_webhooks_to_a_node() {
     };
     let open = async || router.open_conversation("wa", &["12025550101".to_owned()]).await.expect("a lookup");
     assert_eq!(status(&body).await, StatusCode::SERVICE_UNAVAILABLE);
-    *tunnel.lock() = Some(edge::files_of_edges(node));
+    *tunnel.lock() = Some(holdfast_api::files_of_edges(node));
     assert_eq!((status("another body").await, open().await), (StatusCode::FORBIDDEN, None));
     assert_eq!(status(&body).await, StatusCode::OK);
     assert!(open().await.is_some());

@@ -6,11 +6,11 @@ use std::future::ready;
 use std::sync::Arc;
 
 use axum::http::{HeaderMap, StatusCode, Uri};
-use holdfast::center::integrations::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
-use holdfast::edge::http::Surface;
-use holdfast::json::event::EventJson;
-use holdfast::store::codec::decode_event;
-use holdfast::types::Seq;
+use holdfast_api::http::Surface;
+use holdfast_base::types::Seq;
+use holdfast_config::center::integrations::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
+use holdfast_outbound::json::event::EventJson;
+use holdfast_store::store::codec::decode_event;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
@@ -219,7 +219,7 @@ async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
 
 #[test]
 fn the_types_that_a_webhook_can_name_are_those_of_the_event_json() {
-    let document: Value = serde_json::from_str(&holdfast::edge::openapi(Surface::Staff)).unwrap();
+    let document: Value = serde_json::from_str(&holdfast_api::openapi(Surface::Staff)).unwrap();
     let schemas = &document["components"]["schemas"];
     let tag = |variant: &Value| {
         let schema = &schemas[variant["$ref"].as_str().unwrap().rsplit('/').next().unwrap()];

@@ -3,18 +3,18 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast::center::sign_in::Binding;
-use holdfast::files::FileCopy;
-use holdfast::files::ledger::{CleanupReason, Ledger, LedgerEntry};
-use holdfast::files::retrying_store::RetryingStore;
-use holdfast::runtime::SystemRuntime;
-use holdfast::store::codec::access::encode_binding;
-use holdfast::store::journal::keys::parse_journal;
-use holdfast::store::reading;
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Batch, Mutation, Rows, Table};
-use holdfast::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_config::center::sign_in::Binding;
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::files::ledger::{CleanupReason, Ledger, LedgerEntry};
+use holdfast_outbound::files::retrying_store::RetryingStore;
 use holdfast_statistics::{maintenance, transfer};
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::codec::access::encode_binding;
+use holdfast_store::store::journal::keys::parse_journal;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Batch, Mutation, Rows, Table};
 use serde_json::json;
 use tempfile::TempDir;
 

@@ -5,9 +5,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 use axum::http::StatusCode;
-use holdfast::store::monthly::{BUCKET, BUSY_AFTER};
 use holdfast_channels::signature::{hex, hmac_sha256};
 use holdfast_simulator::{Action, Kind, Simulator};
+use holdfast_store::store::monthly::{BUCKET, BUSY_AFTER};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 

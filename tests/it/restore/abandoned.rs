@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use holdfast::decisions::is_log_row;
-use holdfast::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
+use holdfast_outbound::decisions::is_log_row;
+use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use serde_json::json;
 
 use super::log::all_logged;

@@ -1,13 +1,13 @@
 //! The stored forms of the status row, of decisions and of holds.
 
 use bytes::Bytes;
-use holdfast::contact::EntryId;
-use holdfast::decisions::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
-use holdfast::session::event::{CharRange, TargetId, TargetKind};
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Rows as _, Table};
-use holdfast::store::status::{LostPeriod, StoreStatus};
-use holdfast::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_base::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_conversation::contact::EntryId;
+use holdfast_conversation::session::event::{CharRange, TargetId, TargetKind};
+use holdfast_outbound::decisions::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Rows as _, Table};
+use holdfast_store::store::status::{LostPeriod, StoreStatus};
 
 use super::story::get;
 use crate::support::node::Plan;

@@ -1,11 +1,11 @@
 //! Rotation of the keys that sign tokens.
 
-use holdfast::edge::auth::token::{Claim, Purpose, Signer};
-use holdfast::runtime::SystemRuntime;
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
-use holdfast::types::{PartyId, SessionId, Time};
+use holdfast_api::auth::token::{Claim, Purpose, Signer};
+use holdfast_base::types::{PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 
 use super::command;
 use crate::support::{Agent, Customer, Node};

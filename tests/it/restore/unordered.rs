@@ -5,14 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use holdfast::edge;
-use holdfast::runtime::Runtime as _;
-use holdfast::runtime::paused::Clock;
-use holdfast::shard::restore::{Reconciler, journal_of};
-use holdfast::store::rows::doubles::{FaultyRows, Memory};
-use holdfast::store::rows::{Mutation, Rows, Table};
-use holdfast::store::status::{StatusCell, StoreStatus};
-use holdfast::types::{JournalId, Time};
+use holdfast_base::types::{JournalId, Time};
+use holdfast_shard::restore::{Reconciler, journal_of};
+use holdfast_store::runtime::Runtime as _;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::store::rows::{Mutation, Rows, Table};
+use holdfast_store::store::status::{StatusCell, StoreStatus};
 use serde_json::{Value, json};
 
 use super::story::{chat, hold, text};
@@ -50,8 +49,8 @@ impl Site {
         Self {
             clock: clock.clone(),
             node,
-            public: edge::public(api.clone()),
-            staff: edge::staff(api, router, &[]),
+            public: holdfast_api::public(api.clone()),
+            staff: holdfast_api::staff(api, router, &[]),
         }
     }
 
@@ -64,7 +63,7 @@ impl Site {
     }
 
     async fn pause(&self) {
-        let ops = edge::admin(self.node.api(), self.node.shards.router.clone());
+        let ops = holdfast_api::admin(self.node.api(), self.node.shards.router.clone());
         call(&ops, "/v1/admin/store/backup-pause", KEY, json!({"expires": "3m"})).await;
     }
 

@@ -1,11 +1,11 @@
 //! `holdfast store verify` on a store whose rows were changed while the node was stopped.
 
 use bytes::Bytes;
-use holdfast::store::journal::keys;
-use holdfast::store::journal::record::part_key;
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Batch, Mutation, Rows as _, Table};
-use holdfast::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::journal::record::part_key;
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
 
 use super::command;
 use super::story::{chat, closed_chat, erase};

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use holdfast::edge::ApiState;
-use holdfast::edge::auth::creations::Bounds;
-use holdfast::edge::auth::token::Signer;
-use holdfast::edge::http::address::Proxies;
-use holdfast::runtime::{Runtime, SystemRuntime};
-use holdfast::shard::api::outbound::NoOutbound;
-use holdfast::shard::fence::CheckPace;
-use holdfast::shard::{self, LocalSettings, Options, Shards};
-use holdfast::store::rows::{Rows, embedded};
+use holdfast_api::ApiState;
+use holdfast_api::auth::creations::Bounds;
+use holdfast_api::auth::token::Signer;
+use holdfast_api::http::address::Proxies;
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard::{LocalSettings, Options, Shards};
+use holdfast_shard_api::api::outbound::NoOutbound;
+use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_store::store::rows::{Rows, embedded};
 use tempfile::TempDir;
 
 /// Four shards on an empty embedded store.
@@ -38,7 +38,8 @@ impl InProcess {
         let options = Options { shards: 4, fence_checks: CheckPace::default() };
         let outbound = Arc::new(NoOutbound);
         let local = LocalSettings::default();
-        let shards = shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;
+        let shards =
+            holdfast_shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;
         Self { shards: shards.expect("shards"), rows, runtime, _directory: None }
     }
 

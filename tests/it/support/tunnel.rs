@@ -5,8 +5,8 @@ use std::sync::Arc;
 use axum::Router;
 use axum::extract::Request;
 use axum::response::Response;
-use holdfast::edge::policy::files::relay::{FileRelay, NotRelayed};
-use holdfast::shard::api::BoxFuture;
+use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
+use holdfast_shard_api::api::BoxFuture;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use holdfast::center::{self, KeyInfo, Shape, TableInfo, write_duration, write_size};
+use holdfast_config::center::{self, KeyInfo, Shape, TableInfo, write_duration, write_size};
 
 use crate::tidy::documents::generated::current;
 

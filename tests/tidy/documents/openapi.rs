@@ -6,9 +6,9 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use holdfast::edge::http::Surface;
-use holdfast::edge::openapi;
 use holdfast::node::ops;
+use holdfast_api::http::Surface;
+use holdfast_api::openapi;
 use serde_json::Value;
 
 use super::generated::current;

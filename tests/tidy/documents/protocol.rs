@@ -72,7 +72,7 @@ fn every_cited_rule_and_trace_exists() {
 fn a_citation_of_a_missing_rule_is_found() {
     let rules = "1. **One.** Text\n2. **Two.** Text\n\n- **F1** x\n";
     let code = "//! Rules 1, 2 and 3 (rule 4), rules 1 to 2, trace F2: `rule 1`.\n// Traces F1 and F3. A rule of 5 words.\n";
-    let found = check(&Tree::of(&[(PROTOCOL, rules), ("crates/core/src/a.rs", code)]));
+    let found = check(&Tree::of(&[(PROTOCOL, rules), ("crates/sim/src/a.rs", code)]));
     let names: Vec<&str> = found.iter().filter_map(|finding| finding.rsplit(' ').next()).collect();
     assert_eq!(names, ["3", "4", "F2", "F3"]);
 }

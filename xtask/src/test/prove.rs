@@ -29,7 +29,7 @@ pub struct Args {
 
 /// The name and the Cargo arguments of each step.
 fn parts(args: &Args) -> Vec<(&'static str, String)> {
-    let model = ("protocol model", "test --release -p holdfast-core --test model".to_owned());
+    let model = ("protocol model", "test --release -p holdfast-sim --test model".to_owned());
     if args.short {
         return vec![
             model,

@@ -9,7 +9,7 @@ use super::rust;
 use super::summary::Summary;
 
 /// The crates that implement the delivery guarantee. Selecting them together enables the same dependency
-/// features as the demo's build, so no library is recompiled. `holdfast-core` is listed only for that reason.
+/// features as the demo's build, so no library is recompiled. `holdfast-sim` is listed only for that reason.
 const PACKAGES: [&str; 10] = [
     "holdfast",
     "holdfast-base",
@@ -20,7 +20,7 @@ const PACKAGES: [&str; 10] = [
     "holdfast-shard-api",
     "holdfast-shard",
     "holdfast-cluster",
-    "holdfast-core",
+    "holdfast-sim",
 ];
 
 const UNIT: [&str; 2] = ["--lib", "--test=tidy"];

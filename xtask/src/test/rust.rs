@@ -88,7 +88,7 @@ pub fn simulate(filter: &[&str]) -> anyhow::Result<Background> {
     let mut command = if filter.is_empty() {
         cargo_test(&[])
     } else {
-        step::cargo(&["test", "--no-fail-fast", "--release", "-p", "holdfast-core"])
+        step::cargo(&["test", "--no-fail-fast", "--release", "-p", "holdfast-sim"])
     };
     Background::start("model and simulation", command.args(SIMULATION).arg("--").args(filter))
 }

@@ -42,7 +42,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         "test",
         "--release",
         "-p",
-        "holdfast-core",
+        "holdfast-sim",
         "--test",
         "sim",
         "--",

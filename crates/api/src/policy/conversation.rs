@@ -27,8 +27,8 @@ use holdfast_shard_api::api::messaging::replay::Replayed;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_shard_api::history::fingerprints::{Fingerprint, Fingerprints};
+use holdfast_shard_api::history::redaction::unlist_redacted;
 use holdfast_shard_api::history::related::{Relation, Relative};
-use holdfast_shard_api::unlist_redacted;
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::store::addresses::AddressFlags;
 

@@ -4,7 +4,7 @@ use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::account_security;
+use holdfast_shard_api::config::accounts::security as account_security;
 
 use super::{Caller, files};
 

@@ -11,7 +11,7 @@ use holdfast_conversation::session::{Rejection, Session, WaitHistory};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
 use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
-use holdfast_shard_api::thread_following;
+use holdfast_shard_api::history::threads::following as thread_following;
 use holdfast_store::store::addresses::AddressFlags;
 use holdfast_store::store::contacts::Hasher;
 

@@ -2,7 +2,7 @@
 
 use holdfast_channels::push::web::VapidKey;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::preferences::{self, NotificationSettings, StoredView, ViewOwner};
+use holdfast_shard_api::config::accounts::preferences::{self, NotificationSettings, StoredView, ViewOwner};
 
 use super::{Caller, Permission};
 

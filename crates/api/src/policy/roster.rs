@@ -10,11 +10,11 @@ use holdfast_config::center::{Center, Person};
 use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::account_security::{self, AccountSecurity};
 use holdfast_shard_api::api::access::{Access, Accounts};
 use holdfast_shard_api::api::{
     AgentSummary, ApplyError, BoxFuture, Document, Mailbox, Receipt, RequestError, StaffRouter,
 };
+use holdfast_shard_api::config::accounts::security::{self as account_security, AccountSecurity};
 
 use super::boards::view::{Index, recent_overview};
 use super::sessions::{Reply, forward};

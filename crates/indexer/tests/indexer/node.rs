@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::future::ready;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicU32, AtomicU64};
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
@@ -16,7 +17,7 @@ use holdfast_indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status
 use holdfast_search::Request;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, SourceResult};
-use holdfast_shard_api::record_month;
+use holdfast_shard_api::history::records::month as record_month;
 use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::changes::{Change, ChangeState, Subject};
 use holdfast_store::store::journal::record;

@@ -2,8 +2,8 @@
 
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
 use holdfast_conversation::session::RecordState;
+use holdfast_shard_api::history::records::next_month as next_record_month;
 use holdfast_shard_api::history::related::Relation;
-use holdfast_shard_api::next_record_month;
 use holdfast_store::store::codec::decode_agent;
 use holdfast_store::store::contacts::HistoryQuery;
 use holdfast_store::store::reading::{self, Proof};

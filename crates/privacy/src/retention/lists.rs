@@ -2,7 +2,9 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_shard_api::{FIRST_RECORD, next_record_month, record_month};
+use holdfast_shard_api::history::records::{
+    FIRST_RECORD, month as record_month, next_month as next_record_month,
+};
 use holdfast_store::store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::store::monthly;
 use holdfast_store::store::rows::{Rows, Slice, Table};

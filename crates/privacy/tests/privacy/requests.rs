@@ -8,7 +8,7 @@ use holdfast_conversation::contact::Change;
 use holdfast_privacy::api::ErasureStatus::{Complete, Partial, Running};
 use holdfast_privacy::api::NewErasure;
 use holdfast_privacy::{JobEvent, PrivacyError};
-use holdfast_shard_api::thread_successor;
+use holdfast_shard_api::history::threads::successor as thread_successor;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::keys;

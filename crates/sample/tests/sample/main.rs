@@ -9,7 +9,7 @@ use holdfast_conversation::session::event::{CloseReason, Event, EventKind, Offer
 use holdfast_conversation::session::{Head, RecordState};
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::record_month;
+use holdfast_shard_api::history::records::month as record_month;
 use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::store::reading;

@@ -6,8 +6,8 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{LinkCounters, LinkFigures, LinkState, Links, Port};
 use holdfast_cluster::ownership::{Map, NodeName, State};
-use holdfast_core::shard::router::CenterSource as _;
-use holdfast_core::shard::router::edge::EdgeView;
+use holdfast_shard::router::CenterSource as _;
+use holdfast_shard::router::edge::EdgeView;
 use holdfast_store::metrics;
 
 /// Copies the Raft, failure detector and link counters.

@@ -28,11 +28,11 @@ use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Port, Services};
 use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
 use holdfast_config::center;
-use holdfast_core::shard::fence::CheckPace;
-use holdfast_core::shard::membership::Isolated;
-use holdfast_core::shard::takeovers::TakeoverLog;
-use holdfast_core::shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_outbound::outbound::Outbound;
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard::membership::Isolated;
+use holdfast_shard::takeovers::TakeoverLog;
+use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
@@ -51,8 +51,7 @@ use super::super::config::Settings;
 use super::super::lifecycle::Lifecycle;
 use super::super::listeners::MutualTls;
 use super::super::ops;
-use super::Stop;
-use super::pods;
+use super::{Stop, pods};
 
 /// Below this much free space, the Raft log's disk counts as full.
 const DISK_FULL_BYTES: u64 = 16 << 20;

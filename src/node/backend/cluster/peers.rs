@@ -15,9 +15,9 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{
     CallRejection, Handler, LinkState, Links, NotSent, PeerId, Push, Subscription, TunnelHandler,
 };
-use holdfast_core::shard::router::PeerServer;
-use holdfast_core::shard::router::edge::EdgeFeed;
 use holdfast_indexer::IndexPeers;
+use holdfast_shard::router::PeerServer;
+use holdfast_shard::router::edge::EdgeFeed;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 use holdfast_store::runtime::{Runtime, mpsc};

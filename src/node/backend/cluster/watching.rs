@@ -10,14 +10,13 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::{Detector, Reason as Suspected, Verdicts};
 use holdfast_cluster::link::{Identity, LinkState, Links, Peer, PeerId};
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
-use holdfast_core::shard::takeovers::TakeoverLog;
+use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
 
-use super::PeerNetwork;
 use super::levels::Levels;
-use super::sites;
+use super::{PeerNetwork, sites};
 
 /// The storage level from which every member encrypts its peer traffic.
 const ENCRYPTED_FROM_LEVEL: u32 = 7;

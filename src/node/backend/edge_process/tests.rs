@@ -11,7 +11,7 @@ use axum::http::{Request, StatusCode};
 use holdfast_api::policy::files::relay::FileRelay as _;
 use holdfast_base::types::SessionId;
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
-use holdfast_core::shard::fence::CheckPace;
+use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::api::place;
 use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::{BoxFuture, Rows};

@@ -74,7 +74,7 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
 
 /// Returns the router that `AdminBackend` requires. These tests never call the router.
 async fn router() -> Arc<dyn StaffRouter> {
-    holdfast_core::shard::start(SystemRuntime::start(), crate::node::temporary_store::store(), 1)
+    holdfast_shard::start(SystemRuntime::start(), crate::node::temporary_store::store(), 1)
         .await
         .expect("the shards must start")
         .router

@@ -10,18 +10,18 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast::center::StaffRole;
-use holdfast::runtime::{Runtime, SystemRuntime};
-use holdfast::session::event::{Actor, EventKind, SessionInit};
-use holdfast::session::input::{Act, ActRequest};
-use holdfast::shard::api::outbound::NoOutbound;
-use holdfast::shard::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
-use holdfast::shard::fence::CheckPace;
-use holdfast::shard::generation::GenerationError;
-use holdfast::shard::{LocalSettings, Shards, StartError};
-use holdfast::store::codec::cluster::{Cluster, KEY};
-use holdfast::store::rows::{Rows, Table};
-use holdfast::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::session::event::{Actor, EventKind, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard::generation::GenerationError;
+use holdfast_shard::{LocalSettings, Shards, StartError};
+use holdfast_shard_api::api::outbound::NoOutbound;
+use holdfast_shard_api::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
+use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_store::store::codec::cluster::{Cluster, KEY};
+use holdfast_store::store::rows::{Rows, Table};
 
 use crate::keyspace;
 use crate::salted_rows::SaltedRows;
@@ -103,7 +103,7 @@ impl Run {
         store.reachable().await;
         let rows = Arc::new(SaltedRows { store, salt: self.salt });
         self.found(&*rows).await;
-        let how = holdfast::shard::Options { shards: Harness::SHARDS, fence_checks };
+        let how = holdfast_shard::Options { shards: Harness::SHARDS, fence_checks };
         let test_runtime =
             Arc::new(TestRuntime { real: SystemRuntime::start(), gave_up: AtomicBool::new(false) });
         let shards = started(&test_runtime, &over(rows.clone()), how).await;
@@ -137,11 +137,11 @@ impl Run {
 async fn started(
     test_runtime: &Arc<TestRuntime>,
     rows: &Arc<dyn Rows>,
-    how: holdfast::shard::Options,
+    how: holdfast_shard::Options,
 ) -> Shards {
     loop {
         let (outside, local) = (Arc::new(NoOutbound), LocalSettings::default());
-        match holdfast::shard::start_reaching(test_runtime.clone(), rows.clone(), how, outside, local).await {
+        match holdfast_shard::start_reaching(test_runtime.clone(), rows.clone(), how, outside, local).await {
             Ok(shards) => return shards,
             Err(StartError::Generation(GenerationError::Store(_)) | StartError::Config(_)) => {}
             Err(error) => panic!("the node failed to start: {error}"),

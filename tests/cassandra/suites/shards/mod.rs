@@ -5,13 +5,13 @@ pub mod harness;
 
 use std::time::{Duration, Instant};
 
-use holdfast::session::Phase;
-use holdfast::session::input::Act;
-use holdfast::shard::api::RequestError;
-use holdfast::shard::fence::CheckPace;
-use holdfast::store::reading;
-use holdfast::store::rows::Rows as _;
-use holdfast::types::{JournalId, Seq, SessionId};
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::input::Act;
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Rows as _;
 
 use self::harness::{Harness, Node, customer};
 use crate::contact_points;
@@ -100,13 +100,13 @@ fn measure_concurrent_fence_checks() {
             let pace = CheckPace { in_flight, ..CheckPace::default() };
             let (rate, p50, fence_checks) = harness::runtime().block_on(async {
                 let node = run.node_with(pace).await;
-                let before = holdfast::metrics::shard().fence_checks.get();
+                let before = holdfast_store::metrics::shard().fence_checks.get();
                 let sends =
                     (1..=customers).map(|number| sends(&node, run.session(number), Duration::from_secs(4)));
                 let mut took: Vec<_> =
                     futures_util::future::join_all(sends).await.into_iter().flatten().collect();
                 took.sort_unstable();
-                let fence_checks = holdfast::metrics::shard().fence_checks.get() - before;
+                let fence_checks = holdfast_store::metrics::shard().fence_checks.get() - before;
                 (took.len() / 4, took[took.len() / 2], fence_checks / 4)
             });
             eprintln!(
@@ -175,7 +175,7 @@ pub async fn recorded(node: &Node, id: SessionId) -> Seq {
 /// Waits until the journal is deleted and the session is unlisted.
 pub async fn gone(node: &Node, id: SessionId) -> bool {
     let journal = JournalId::Session(id);
-    let shard = holdfast::shard::api::place::shard_of_session(id, Harness::SHARDS);
+    let shard = holdfast_shard_api::api::place::shard_of_session(id, Harness::SHARDS);
     for _ in 0..500 {
         let read = reading::open(&*node.rows, &journal).await;
         let listed = reading::active(&*node.rows, shard).await;

@@ -7,21 +7,21 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
-use holdfast::agent::{AgentDay, DevicePresence};
-use holdfast::edge::ApiState;
-use holdfast::edge::auth::token::Signer;
-use holdfast::edge::policy::Key;
-use holdfast::edge::policy::ids::Caller;
-use holdfast::runtime::SystemRuntime;
-use holdfast::session::event::EventKind;
-use holdfast::session::input::Act;
-use holdfast::shard::api::RequestError;
-use holdfast::shard::fence::CheckPace;
-use holdfast::store::codec;
-use holdfast::store::journal::record::{self, Parts};
-use holdfast::store::rows::{Mutation, Rows, Table};
-use holdfast::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use holdfast_api::ApiState;
+use holdfast_api::auth::token::Signer;
+use holdfast_api::policy::Key;
+use holdfast_api::policy::ids::Caller;
+use holdfast_base::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use holdfast_conversation::agent::{AgentDay, DevicePresence};
+use holdfast_conversation::session::event::EventKind;
+use holdfast_conversation::session::input::Act;
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::runtime::SystemRuntime;
+use holdfast_store::store::codec;
+use holdfast_store::store::journal::record::{self, Parts};
+use holdfast_store::store::rows::{Mutation, Rows, Table};
 use tokio::sync::Notify;
 
 use super::super::owner::Owner;
@@ -91,7 +91,7 @@ fn without_ids(mutation: &mut Mutation) {
     }
     // The journal id only affects the key, so any id will do.
     let mut parts = Parts::default();
-    let any = holdfast::types::JournalId::Session(SessionId([0; 16]));
+    let any = holdfast_base::types::JournalId::Session(SessionId([0; 16]));
     for (seq, body) in record::read_part(value).expect("the record part should decode") {
         let mut event = codec::decode_event(seq, &body).expect("the event should decode");
         event.id = None;
@@ -281,7 +281,7 @@ fn reserves(owner: &Owner<'_, '_>, reservation: u128) -> bool {
     };
     let day = day(&owner.all());
     let mut presence = DevicePresence::opened(Time(0), &day);
-    day.decide(&mut presence, &proposal, &holdfast::center::Center::default(), Time(100)).is_ok()
+    day.decide(&mut presence, &proposal, &holdfast_config::center::Center::default(), Time(100)).is_ok()
 }
 
 /// Replays the events into the agent's state.

@@ -7,9 +7,9 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast::shard::generation;
-use holdfast::store::codec::cluster::{Cluster, KEY};
-use holdfast::store::rows::{FenceKey, Rows, Table, WriteError};
+use holdfast_shard::generation;
+use holdfast_store::store::codec::cluster::{Cluster, KEY};
+use holdfast_store::store::rows::{FenceKey, Rows, Table, WriteError};
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

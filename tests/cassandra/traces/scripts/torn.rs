@@ -2,10 +2,10 @@
 //!
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
-use holdfast::store::journal::Epoch;
-use holdfast::store::journal::adopt::Read;
-use holdfast::store::journal::row::Stored;
-use holdfast::types::Seq;
+use holdfast_base::types::Seq;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::adopt::Read;
+use holdfast_store::store::journal::row::Stored;
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

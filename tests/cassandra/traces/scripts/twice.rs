@@ -2,12 +2,12 @@
 //!
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
-use holdfast::store::journal::ids::{self, IdLookup, Ids};
-use holdfast::store::journal::row::Stored;
-use holdfast::store::journal::window;
-use holdfast::store::reading;
-use holdfast::store::rows::Rows;
-use holdfast::types::Seq;
+use holdfast_base::types::Seq;
+use holdfast_store::store::journal::ids::{self, IdLookup, Ids};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::window;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Rows;
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

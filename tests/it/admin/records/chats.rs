@@ -3,8 +3,8 @@
 use std::fs;
 use std::process::Stdio;
 
-use holdfast::edge::auth::token::Claim;
-use holdfast::types::{PartyId, Time};
+use holdfast_api::auth::token::Claim;
+use holdfast_base::types::{PartyId, Time};
 use holdfast_records::chats::session_id;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;

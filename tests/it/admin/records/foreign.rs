@@ -4,8 +4,8 @@ use std::path::Path;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use holdfast_core::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
-use holdfast_core::types::{Audience, Seq, SessionId, Time};
+use holdfast_base::types::{Audience, Seq, SessionId, Time};
+use holdfast_conversation::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
 use holdfast_records::ImportedRecord;
 use holdfast_records::archive::{ArchiveWriter, Origin};
 use serde_json::{Value, json};

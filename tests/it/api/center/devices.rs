@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::extract::Request;
-use holdfast::edge;
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
@@ -116,11 +115,11 @@ async fn a_node_verifies_the_identity_behind_an_edge() {
     router.apply_center(0, center()).await.expect("applied");
     let node = inner.api();
     let relaying = inner.api();
-    edge::routes::providers::start(&node, router.clone(), inner.rows.clone());
-    let for_edges = edge::files_of_edges(node.clone());
+    holdfast_api::routes::providers::start(&node, router.clone(), inner.rows.clone());
+    let for_edges = holdfast_api::files_of_edges(node.clone());
     let tunnel = Arc::new(parking_lot::Mutex::new(Some(for_edges.clone())));
     relaying.file_relay.get_or_init(|| Box::new(Tunnel(tunnel)));
-    let routers = [edge::public(node), edge::public(relaying), for_edges];
+    let routers = [holdfast_api::public(node), holdfast_api::public(relaying), for_edges];
     let status = async |at: usize, path: &str, body: Value| {
         let request = Request::post(path).header("content-type", "application/json");
         let request = request.body(Body::from(body.to_string())).expect("a request");

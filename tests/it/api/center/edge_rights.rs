@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use holdfast::session::Phase;
-use holdfast::session::event::{Actor, Event, EventKind};
-use holdfast::shard::api::request::Response;
-use holdfast::shard::api::{Delivery, EventPage};
-use holdfast::shard::router::edge::PeerRights;
-use holdfast::types::routing::{Preference, Requirements};
-use holdfast::types::{AgentId, Audience, Seq, SessionId, Time};
+use holdfast_base::types::routing::{Preference, Requirements};
+use holdfast_base::types::{AgentId, Audience, Seq, SessionId, Time};
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::event::{Actor, Event, EventKind};
+use holdfast_shard::router::edge::PeerRights;
+use holdfast_shard_api::api::request::Response;
+use holdfast_shard_api::api::{Delivery, EventPage};
 
 fn queued(requirements: Option<Box<Requirements>>) -> Arc<Event> {
     let what = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };

@@ -1,8 +1,8 @@
 //! Digests of new work, by email and to Slack and Teams.
 
-use holdfast::center::{Center, Source, parse};
-use holdfast::outbound::digest::{Pending, Reason, Recipient};
-use holdfast::types::{AgentId, SessionId, Time};
+use holdfast_base::types::{AgentId, SessionId, Time};
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_outbound::outbound::digest::{Pending, Reason, Recipient};
 use serde_json::json;
 
 use super::smtp_server::{Behavior, SmtpServer};

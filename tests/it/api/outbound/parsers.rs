@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use holdfast::outbound::Failure;
-use holdfast::outbound::bots::{dialogflow, lex, llm, rasa};
-use holdfast::session::input::BotAct;
-use holdfast::shard::api::outbound::Answer;
+use holdfast_conversation::session::input::BotAct;
+use holdfast_outbound::outbound::Failure;
+use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa};
+use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 
 fn bot_reply(text: &str, done: Option<&str>) -> Result<Answer, Failure> {

@@ -1,13 +1,13 @@
 //! The JSON of every event, as customers and staff receive it.
 
-use holdfast::json::event::EventJson;
-use holdfast::session::event::{
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
+use holdfast_conversation::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Notice,
     OfferEnd, Party, SessionInit, StopReason, UnknownEvent,
 };
-use holdfast::store::codec::decode_event;
-use holdfast::types::file::FileId;
-use holdfast::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
+use holdfast_outbound::json::event::EventJson;
+use holdfast_store::store::codec::decode_event;
 
 /// Every stored form of an event. A new kind gets a golden line there, and then needs snapshot lines here.
 fn golden() -> impl Iterator<Item = (String, Event)> {
@@ -28,7 +28,9 @@ fn enum_values() -> Vec<(String, EventKind)> {
     ) -> Vec<(String, EventKind)> {
         values.iter().map(|value| (format!("{name}-{value:?}").to_lowercase(), kind(*value))).collect()
     }
-    use {CloseReason as C, LeaveReason as L, OfferEnd as O};
+    use CloseReason as C;
+    use LeaveReason as L;
+    use OfferEnd as O;
     let party = PartyId(2);
     let reservation = ReservationId(9);
     let agent = || AgentId("ann".into());

@@ -1,8 +1,8 @@
 //! The frames of both WebSockets and the payloads of the SSE stream, recorded from one conversation.
 
-use holdfast::json::frames::{RenewedToken, StaffServerFrame, WorkbinAlertJson};
-use holdfast::json::time::Moment;
-use holdfast::types::Time;
+use holdfast_base::types::Time;
+use holdfast_outbound::json::frames::{RenewedToken, StaffServerFrame, WorkbinAlertJson};
+use holdfast_outbound::json::time::Moment;
 use rustix::process::Signal;
 use serde_json::{Value, json};
 

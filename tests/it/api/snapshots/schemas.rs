@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use holdfast::edge::acts::ACTS;
-use holdfast::edge::http::Surface;
-use holdfast::edge::http::body;
-use holdfast::json::acts::ActBody as _;
-use holdfast::json::bodies;
-use holdfast::json::frames::Frame;
+use holdfast_api::acts::ACTS;
+use holdfast_api::http::{Surface, body};
+use holdfast_outbound::json::acts::ActBody as _;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::frames::Frame;
 use serde_json::{Value, json};
 
 /// The component schemas of a listener.
@@ -23,7 +22,7 @@ fn target(reference: &Value) -> Option<&str> {
 
 impl Schemas {
     fn of(surface: Surface) -> Self {
-        let mut document: Value = serde_json::from_str(&holdfast::edge::openapi(surface)).expect("JSON");
+        let mut document: Value = serde_json::from_str(&holdfast_api::openapi(surface)).expect("JSON");
         Self(document["components"]["schemas"].take())
     }
 

@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
-use holdfast::runtime::Runtime;
-use holdfast::store::rows::Table;
-use holdfast::types::AgentId;
+use holdfast_base::types::AgentId;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
-use holdfast_shard_api::password_mark;
-use holdfast_shard_api::preferences::{NotificationSettings, PushDevice, update_notifications};
+use holdfast_shard_api::config::accounts::preferences::{
+    NotificationSettings, PushDevice, update_notifications,
+};
+use holdfast_shard_api::config::passwords::password_mark;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Table;
 use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;

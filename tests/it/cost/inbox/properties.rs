@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast::session::event::{Actor, EventKind};
-use holdfast::shard::api::Principal;
-use holdfast::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast::store::rows::Table;
-use holdfast::types::{Audience, Seq, SessionId};
+use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_conversation::session::event::{Actor, EventKind};
+use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_store::store::rows::Table;
 use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;

@@ -1,10 +1,10 @@
 //! Local days over stored history that has one conversation in every quarter hour.
 
-use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::rows::{Batch, Rows};
-use holdfast::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
 use holdfast_reports::{Day, Dimensions, IntervalRow, Measure, Quarter};
 use holdfast_statistics::rows::{DayRollups, interval_mutation};
+use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::store::rows::{Batch, Rows};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 

@@ -65,13 +65,13 @@ pub struct Scene {
 }
 
 fn secret(name: &str) -> String {
-    format!("hk_{:0>64}", holdfast::edge::auth::keys::hex(name.as_bytes()))
+    format!("hk_{:0>64}", holdfast_api::auth::keys::hex(name.as_bytes()))
 }
 
 fn key_tables() -> String {
     let tables = KEYS.map(|(name, role, unit)| {
         let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, secret(name).as_bytes());
-        let hash = holdfast::edge::auth::keys::hex(hash.as_ref());
+        let hash = holdfast_api::auth::keys::hex(hash.as_ref());
         format!("[key.{name}]\nkey_sha256 = '{hash}'\nroles = ['{role}']\nunits = ['{unit}']\n")
     });
     tables.concat()

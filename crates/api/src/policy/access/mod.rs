@@ -11,7 +11,7 @@ use holdfast_config::center::{Center, StaffRole};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::enums;
 use holdfast_shard_api::api::Principal;
-use holdfast_shard_api::password_mark;
+use holdfast_shard_api::config::passwords::password_mark;
 
 use super::ApiState;
 use crate::auth::grant::{Grant, Holder};

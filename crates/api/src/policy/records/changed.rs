@@ -14,7 +14,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use holdfast_shard_api::record_matches;
+use holdfast_shard_api::history::records::matches as record_matches;
 use holdfast_store::store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
 use holdfast_store::store::rows::Rows;
 use serde::Serialize;

@@ -10,7 +10,7 @@ use holdfast_conversation::contact::{Policy, limits};
 use holdfast_conversation::session::Head;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use holdfast_shard_api::record_matches;
+use holdfast_shard_api::history::records::matches as record_matches;
 use holdfast_store::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 
 use super::scan::readable;

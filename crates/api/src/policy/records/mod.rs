@@ -18,7 +18,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::{Excerpts, Query, Request};
 use holdfast_shard_api::api::background::Scan;
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use holdfast_shard_api::record_matches;
+use holdfast_shard_api::history::records::matches as record_matches;
 
 use self::by_contact::{TextQuery, linked_conversations};
 use self::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};

@@ -5,8 +5,9 @@ use holdfast_channels::push::{self, Notification};
 use holdfast_config::center::Center;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
-use holdfast_shard_api::preferences::{self, NotificationSettings, PushDevice};
-use holdfast_shard_api::{account_security, password_mark};
+use holdfast_shard_api::config::accounts::preferences::{self, NotificationSettings, PushDevice};
+use holdfast_shard_api::config::accounts::security as account_security;
+use holdfast_shard_api::config::passwords::password_mark;
 
 use super::Reason;
 use crate::outbound::push::staff;

@@ -12,22 +12,21 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-
-use self::pending::AGE_MAX;
-pub use self::pending::{Digest, Pending, Reason, Recipient, Topic};
 use holdfast_base::types::{AgentId, JournalId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::outbound::Email;
-use holdfast_shard_api::account_security;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
-use holdfast_shard_api::preferences::{self, NotificationSettings};
+use holdfast_shard_api::config::accounts::preferences::{self, NotificationSettings};
+use holdfast_shard_api::config::accounts::security as account_security;
 use holdfast_store::store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::reading;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table};
 
+use self::pending::AGE_MAX;
+pub use self::pending::{Digest, Pending, Reason, Recipient, Topic};
 use self::text::Text;
 use super::health::Kind;
 use super::http::{self, Post};

@@ -9,22 +9,22 @@ mod store;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use holdfast_config::center::Center;
+use holdfast_config::center::integrations::BotProtocol;
 use holdfast_knowledge::catalog::{Catalog, Manifest};
 use holdfast_knowledge::index::{Index, IndexError};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::background::JournalSource;
+use holdfast_shard_api::config::documents::Documents;
+use holdfast_shard_api::config::off_thread;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::revisions::Watch;
+use holdfast_store::store::rows::{ReadError, Table, WriteError};
 use parking_lot::Mutex;
 
 use self::embeddings::Embedded;
 use self::search::Library;
 pub use self::store::drop_lost_articles;
-use holdfast_config::center::Center;
-use holdfast_config::center::integrations::BotProtocol;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::background::JournalSource;
-use holdfast_shard_api::{Documents, off_thread};
-use holdfast_store::runtime::Runtime;
-use holdfast_store::store::revisions::Watch;
-use holdfast_store::store::rows::{ReadError, Table, WriteError};
-
 use super::{Failure, Outbound};
 
 /// How often a node checks for changes that another node made.

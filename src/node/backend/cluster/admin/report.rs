@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_cluster::Status;
 use holdfast_cluster::ownership::{self, Incarnation, Map, NodeName, ShardOwnership, State};
-use holdfast_core::shard::takeovers::{SeenTakeover, TakeoverKind, reason};
+use holdfast_shard::takeovers::{SeenTakeover, TakeoverKind, reason};
 
 use crate::node::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use clap::Subcommand;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use holdfast_core::shard::restore::{Reconciler, journal_of};
+use holdfast_shard::restore::{Reconciler, journal_of};
 use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::status::DISTRIBUTION;

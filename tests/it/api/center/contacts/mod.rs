@@ -85,7 +85,7 @@ fn center() -> String {
     ];
     let keys = keys.map(|(unit, key, role)| {
         let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, key.as_bytes());
-        let hash = holdfast::edge::auth::keys::hex(hash.as_ref());
+        let hash = holdfast_api::auth::keys::hex(hash.as_ref());
         format!("[key.{unit}]\nkey_sha256 = \"{hash}\"\nroles = [\"{role}\"]\nunits = [\"{unit}\"]\n")
     });
     format!("{}{}{}", node::center(), CONTACTS.replace("IDENTITY_KEY", IDENTITY_KEY), keys.concat())

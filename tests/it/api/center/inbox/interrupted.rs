@@ -6,17 +6,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
-use holdfast::center::StaffRole;
-use holdfast::edge;
-use holdfast::runtime::Runtime;
-use holdfast::runtime::paused::Clock;
-use holdfast::session::event::{Actor, CompleteAs, Correction, Pull};
-use holdfast::session::input::{Act, ActRequest};
-use holdfast::session::{Rejection, email};
-use holdfast::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast::shard::api::{Principal, Receipt, RequestError};
-use holdfast::store::rows::doubles::{Fault, FaultyRows, Memory};
-use holdfast::types::{AgentId, MessageId, SessionId, Time};
+use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::session::event::{Actor, CompleteAs, Correction, Pull};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Rejection, email};
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::rows::doubles::{Fault, FaultyRows, Memory};
 use serde_json::{Value, json};
 
 use super::{Api, post, send};
@@ -76,7 +75,11 @@ impl Owner {
         let state = node.api();
         let router = node.shards.router.clone();
         Self {
-            api: Api { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), node },
+            api: Api {
+                public: holdfast_api::public(state.clone()),
+                staff: holdfast_api::staff(state, router, &[]),
+                node,
+            },
             clock,
             store,
         }

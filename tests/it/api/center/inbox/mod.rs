@@ -10,8 +10,7 @@ use axum::http::Request;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures_util::future::join_all;
-use holdfast::edge;
-use holdfast::types::SessionId;
+use holdfast_base::types::SessionId;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
@@ -79,7 +78,11 @@ impl Api {
         let router = node.shards.router.clone();
         router.apply_center(0, center() + tables).await.expect("a configuration");
         let state = node.api();
-        Self { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), node }
+        Self {
+            public: holdfast_api::public(state.clone()),
+            staff: holdfast_api::staff(state, router, &[]),
+            node,
+        }
     }
 
     async fn customer(&self) -> String {

@@ -5,11 +5,11 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
-use holdfast::runtime::Runtime;
-use holdfast::runtime::paused::Clock;
-use holdfast::store::rows::BoxFuture;
-use holdfast::store::rows::doubles::Memory;
-use holdfast::types::Time;
+use holdfast_base::types::Time;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::store::rows::doubles::Memory;
 
 use super::Api;
 use crate::support::in_process::InProcess;

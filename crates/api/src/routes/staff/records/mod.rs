@@ -21,7 +21,7 @@ use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_outbound::json::responses::session::{RecordHead, Transcript};
 use holdfast_search::Hit;
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
-use holdfast_shard_api::is_cursor;
+use holdfast_shard_api::history::record_pages::is_cursor;
 use holdfast_store::store::contacts::HistoryCursor;
 
 use self::search::Criteria;
@@ -32,13 +32,12 @@ use crate::policy::records::changed;
 use crate::policy::records::list::RecordList;
 use crate::policy::search::params::{period, require_order};
 use crate::policy::search::{Coverage, PAGE as SEARCH_PAGE};
+pub use crate::policy::through as related_sessions;
 use crate::policy::through::through_session;
 use crate::policy::{ApiState, Caller, ListUse, Read, Records, Session};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::transcript as transcripts;
 use crate::transcript::csv;
-
-pub use crate::policy::through as related_sessions;
 
 /// Values of the `state` filter. Session states are accepted too.
 const STATES: [(&str, &[RecordState]); 6] = [

@@ -5,7 +5,7 @@ use holdfast_base::text::normalize::composed;
 use holdfast_base::types::AgentId;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
-use holdfast_shard_api::password_mark;
+use holdfast_shard_api::config::passwords::password_mark;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -7,7 +7,7 @@ use holdfast_base::text::normalize::lines;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::account_security::AccountSecurity;
+use holdfast_shard_api::config::accounts::security::AccountSecurity;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -5,7 +5,7 @@ use axum::extract::Path;
 use axum::http::StatusCode;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
-use holdfast_shard_api::account_security::AccountSecurity;
+use holdfast_shard_api::config::accounts::security::AccountSecurity;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -16,7 +16,7 @@ use holdfast_config::center::sign_in::is_sign_in_name;
 use holdfast_config::center::{Agent, Center};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::account_security::AccountSecurity;
+use holdfast_shard_api::config::accounts::security::AccountSecurity;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,0 +1,197 @@
+//! Rules 6, 7 and 14. The model's compact state is converted to a real `Read` and passed to the production
+//! `adopt` and `claim`. Only mutations bypass them.
+
+use holdfast_store::store::journal::adopt::{Adopted, Read, Verdict, adopt, epoch_of};
+use holdfast_store::store::journal::checkpoint::Checkpoint;
+use holdfast_store::store::journal::claim::{claim, first_claim};
+use holdfast_store::store::journal::epoch_start::{Chain, EpochStart};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::window::Window;
+use holdfast_store::store::journal::{Epoch, keys};
+use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_base::types::{JournalId, Seq, SessionId};
+
+use super::config::{Break, Journal};
+use super::state::{
+    EpochStartRow, List, NONE, OWNERS, Phase, SEQS, SLOTS, State, checkpoint_item, epoch_start_item, segment,
+    tomb_item,
+};
+
+const ID: JournalId = JournalId::Session(SessionId([7; 16]));
+
+/// The epoch of an owner.
+pub fn epoch(e: u8) -> Epoch {
+    Epoch::new(1, u32::from(e) + 1)
+}
+
+fn owner_of(epoch: Epoch) -> u8 {
+    u8::try_from(epoch.counter() - 1).expect("the owner's index should fit in a u8")
+}
+
+fn small(seq: Seq) -> u8 {
+    u8::try_from(seq.0).expect("the seq should fit in a u8")
+}
+
+fn chain(of: &EpochStartRow) -> Chain {
+    let parts = (0..).zip(of.chain).filter(|(_, last)| *last > 0);
+    parts.map(|(e, last)| (epoch(e), Seq(u64::from(last)))).collect()
+}
+
+impl Journal {
+    /// Opens an empty journal, and prepares the claim that creates it.
+    pub fn empty(&self, s: &mut State, e: u8) {
+        self.open(s, e, List::default(), (0, false));
+        s.owner(e).claim = self.written(s, e, &[first_claim(&ID, epoch(e))]);
+    }
+
+    /// Adopts the journal once all reads are complete.
+    pub fn adopt_now(&self, s: &mut State, e: u8) {
+        let seen = s.of(e).seen;
+        let read = self.gather(s, e);
+        if self.has(Break::NoCut) {
+            let list = highest_of_each(s, seen);
+            self.open(s, e, list, (0, false));
+            s.owner(e).claim = list.get().iter().map(|item| 1 << item).sum();
+            return;
+        }
+        let mine = if self.is_reader(e) { Epoch::new(9, 0) } else { epoch(e) };
+        match adopt(&read, mine) {
+            Verdict::Deposed => s.owner(e).end(),
+            Verdict::Damaged { .. } => {
+                // A reader that has not fenced can see gaps in a growing journal. That is not damage; it
+                // would retry.
+                s.damaged |= !self.is_reader(e);
+                s.owner(e).end();
+            }
+            Verdict::Empty => self.empty(s, e),
+            Verdict::Adopted(adopted) => self.take_up(s, e, &adopted),
+        }
+    }
+
+    fn take_up(&self, s: &mut State, e: u8, adopted: &Adopted) {
+        let mut list = List::default();
+        for seq in 1..=small(adopted.last) {
+            let of = epoch_of(&adopted.chain, Seq(u64::from(seq))).expect("the chain should cover this seq");
+            list.push(item(s, owner_of(of), seq, s.of(e).seen));
+        }
+        self.open(s, e, list, (small(adopted.watermark), adopted.claimed));
+        if self.is_reader(e) {
+            let all = self.has(Break::ReaderShowsAll);
+            s.owner(e).published = if all { list.len } else { small(adopted.watermark) };
+        } else if !adopted.claimed {
+            s.owner(e).claim = self.written(s, e, &claim(&ID, epoch(e), adopted));
+        }
+    }
+
+    fn open(&self, s: &mut State, e: u8, list: List, (watermark, taken): (u8, bool)) {
+        let from = Seq(u64::from(watermark));
+        let last = Seq(u64::from(list.len));
+        let published = small(Window::open(from, last, taken).published());
+        if self.with_lifecycle && !taken {
+            s.listed[0][usize::from(e)] = s.listed[0][usize::from(e)].max(1);
+        }
+        let before = s.of(e).list.items;
+        let known = usize::from(s.of(e).published);
+        s.changed |= known > usize::from(list.len) || before[..known] != list.items[..known];
+        let owner = s.owner(e);
+        owner.phase = Phase::Open;
+        (owner.seen, owner.step, owner.first, owner.fence_check) = (0, 0, NONE, NONE);
+        (owner.list, owner.adopted, owner.watermark) = (list, list.len, watermark);
+        (owner.published, owner.claim, owner.missed) = (published, 0, false);
+    }
+
+    /// Records a claim as sent, including its epoch start, and returns its items.
+    fn written(&self, s: &mut State, e: u8, mutations: &[Mutation]) -> u64 {
+        let mut items = 0;
+        for mutation in mutations {
+            let Mutation::Put { table, clustering, value, .. } = mutation else { continue };
+            if *table == Table::Heads {
+                let epoch_start = EpochStart::read(value).expect("the claim's epoch start should decode");
+                let place = &mut s.epoch_starts[usize::from(e)];
+                place.watermark = small(epoch_start.watermark);
+                place.chain = [0; OWNERS];
+                for (of, last) in epoch_start.chain {
+                    place.chain[usize::from(owner_of(of))] = small(last);
+                }
+                items |= 1 << epoch_start_item(e);
+            } else if self.rewrite {
+                let (of, seq) = keys::parse_event(clustering).expect("the key should be an event key");
+                items |= 1 << item(s, owner_of(of), small(seq), u64::MAX);
+            }
+        }
+        if !self.has(Break::LazyCut) || e == 0 {
+            s.sent |= items;
+        }
+        items
+    }
+
+    /// Converts the items that an owner has seen to a `Read`.
+    fn gather(&self, s: &State, e: u8) -> Read {
+        let mut read = Read::default();
+        let seen = s.of(e).seen;
+        let has = |item: u8| seen & (1 << item) != 0;
+        let heads = !has(tomb_item(2));
+        for of in (0..self.owners).filter(|of| heads && has(epoch_start_item(*of))) {
+            let epoch_start = &s.epoch_starts[usize::from(of)];
+            let watermark = Seq(u64::from(self.known_watermark(epoch_start.watermark)));
+            read.epoch_starts.insert(epoch(of), EpochStart { chain: chain(epoch_start), watermark });
+        }
+        read.checkpoint = if heads && self.points { self.point(s, e) } else { None };
+        let from = read.checkpoint.as_ref().map(|point| {
+            (epoch_of(&point.chain, point.seq).expect("the chain should cover the seq"), point.seq.next())
+        });
+        for (item, row) in (0..).zip(&s.rows).filter(|(item, row)| has(*item) && row.seq > 0) {
+            let key = (epoch(item / SLOTS as u8), Seq(u64::from(row.seq)));
+            if has(tomb_item(segment(row.seq))) || from.is_some_and(|from| key < from) {
+                continue;
+            }
+            let more = if self.has(Break::TornAdopted) { 0 } else { u32::from(row.more) };
+            let row_watermark = Seq(u64::from(self.known_watermark(row.watermark)));
+            let stored = Stored::new(row_watermark, more, &[row.msg]);
+            // Only a mutation can give one key two values. As in Cassandra, the larger one wins.
+            let place = read.rows.entry(key).or_insert_with(|| stored.clone());
+            if place.value < stored.value {
+                *place = stored;
+            }
+        }
+        read
+    }
+
+    fn known_watermark(&self, watermark: u8) -> u8 {
+        if self.has(Break::TornDroppedAnywhere) { 0 } else { watermark }
+    }
+
+    /// Of the checkpoints that the owner has seen, the one with the highest seq.
+    fn point(&self, s: &State, e: u8) -> Option<Checkpoint> {
+        let all = (1..=SLOTS as u8).flat_map(|seq| (0..self.owners).map(move |of| (seq, of)));
+        let (seq, of) =
+            all.filter(|(seq, of)| s.of(e).seen & (1 << checkpoint_item(*of, *seq)) != 0).max()?;
+        let mut chain = EpochStartRow::default();
+        for item in &s.of(of).list.items[..usize::from(seq)] {
+            chain.chain[usize::from(item / SLOTS as u8)] = s.row(*item).seq;
+        }
+        let mine = self.has(Break::NewerPointUsed);
+        let writer = epoch(if mine { of.min(e) } else { of });
+        let chain = self::chain(&chain);
+        Some(Checkpoint { seq: Seq(u64::from(seq)), writer, chain, ids: Vec::new(), state: Vec::new() })
+    }
+}
+
+/// The item with this epoch and seq. If there are two, returns the one that wins in a read.
+fn item(s: &State, of: u8, seq: u8, seen: u64) -> u8 {
+    let slots = (of * SLOTS as u8..).take(SLOTS).filter(|item| s.row(*item).seq == seq);
+    slots.max_by_key(|item| (seen & (1 << item) != 0, s.row(*item).msg)).expect("the row should exist")
+}
+
+/// Mutation of rule 6: takes each seq from the highest epoch, ignoring chains.
+fn highest_of_each(s: &State, seen: u64) -> List {
+    let mut list = List::default();
+    for seq in 1..=SEQS as u8 {
+        let rows = (0..).zip(&s.rows).filter(|(item, row)| seen & (1 << item) != 0 && row.seq == seq);
+        match rows.map(|(item, _)| item).max() {
+            Some(item) => list.push(item),
+            None => break,
+        }
+    }
+    list
+}

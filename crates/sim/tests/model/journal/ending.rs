@@ -1,0 +1,75 @@
+//! Rules 14 to 17: archiving. Any owner that knows the record to be stored may delete the journal's
+//! partitions and its active-list row, in either order. The model does not track which replicas hold the
+//! record or a list row. Each is a single key, so the possible results of a read depend only on whether its
+//! write is unsent, in flight or stored.
+
+use holdfast_store::store::journal::lists::stamp;
+
+use super::Act;
+use super::adoption::epoch;
+use super::config::{Break, Journal, Kind};
+use super::state::{Phase, State, TOMBS, tomb_item};
+
+impl Journal {
+    /// Whether every read of the active list that begins now finds the session.
+    pub fn surely_listed(&self, s: &State) -> bool {
+        let rows = |kind: usize, least: u8, k: u32| {
+            (0..self.owners)
+                .filter(move |e| s.listed[kind][usize::from(*e)] >= least)
+                .map(move |e| stamp(epoch(e), k))
+                .max()
+        };
+        match (rows(0, 2, 1), rows(1, 1, 2)) {
+            (None, _) => false,
+            (Some(listed), deleted) => deleted.is_none_or(|deleted| deleted < listed),
+        }
+    }
+
+    /// The enabled archiving actions.
+    pub fn ending_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
+        if !self.with_lifecycle || self.is_reader(e) {
+            return;
+        }
+        let owner = s.of(e);
+        let closed = owner.list.get().iter().any(|item| self.kind(s.row(*item).msg) == Kind::Close);
+        let published = owner.published == owner.list.len || self.has(Break::EarlyRecord);
+        let wrote = s.writers & (1 << e) != 0;
+        if owner.phase == Phase::Open && closed && published && !wrote {
+            out.push(Act::SendRecord(e));
+        }
+        if !wrote && owner.phase != Phase::Over {
+            return;
+        }
+        if s.listed[1][usize::from(e)] == 0 {
+            out.push(Act::Unlist(e));
+        }
+        let next = (0..3).find(|part| s.sent & (1 << tomb_item(*part)) == 0);
+        if let Some(part) = next.filter(|_| !s.purged) {
+            let picks = self.picks_of(s, s.sent & TOMBS);
+            out.extend((0..picks).map(|pick| Act::Delete { e, part, pick }));
+        }
+    }
+
+    /// Stores the record, and then sends the delete of the active-list row. An owner that found an existing
+    /// record stores it again.
+    pub fn unlist(&self, s: &mut State, e: u8) {
+        self.store_record(s, e);
+        s.listed[1][usize::from(e)] = 1;
+    }
+
+    fn store_record(&self, s: &mut State, e: u8) {
+        let found = s.of(e).phase == Phase::Over && s.writers & (1 << e) == 0;
+        if !(found && self.has(Break::FoundRecordTrusted)) {
+            s.record = 2;
+        }
+    }
+
+    /// Stores the record and all earlier deletes, and then sends the delete of the next partition.
+    pub fn delete(&self, s: &mut State, e: u8, part: u8, pick: u32) {
+        if !self.has(Break::EarlyDelete) {
+            self.store_record(s, e);
+        }
+        self.store(s, s.sent & TOMBS, pick);
+        s.sent |= 1 << tomb_item(part);
+    }
+}

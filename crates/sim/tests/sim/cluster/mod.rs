@@ -1,0 +1,259 @@
+//! Starts, kills, drains and evicts simulated nodes. Each process has its own task group, clock, view of the
+//! log and store connection.
+
+pub mod faults;
+pub mod shop;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use holdfast_config::center::level::NEWEST;
+use holdfast_store::runtime::Runtime;
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard::takeovers::TakeoverLog;
+use holdfast_shard::{ClusterNode, NodeIdentity, Ports, generation, start_cluster_node};
+use holdfast_ownership::{Addresses, Command, Join, NodeName, Nonce, Reason};
+use parking_lot::Mutex;
+
+use self::shop::{Arrival, Shop};
+use crate::breaks::Breaks;
+use crate::coverage::Coverage;
+use crate::log::{Log, LogClient};
+use crate::net::{Net, Node, Nodes, PeerLinks};
+use crate::store::Store;
+use crate::store::port::Port;
+use crate::world::process::Process;
+use crate::world::{FOREVER, Group, Rng, World};
+
+/// The number of shards in every simulated cluster.
+pub const SHARDS: u16 = 8;
+
+/// A shared handle to the cluster.
+#[derive(Clone)]
+pub struct Cluster(Arc<Inner>);
+
+struct Inner {
+    world: World,
+    rng: Rng,
+    store: Store,
+    log: Log,
+    net: Net,
+    nodes: Nodes,
+    shop: Arc<Shop>,
+    coverage: Coverage,
+    secret: [u8; 32],
+    groups: AtomicU64,
+    running: Mutex<BTreeMap<String, ClusterNode>>,
+    /// The nodes that are starting. This prevents two faults from restarting the same node concurrently.
+    starting: Mutex<BTreeSet<String>>,
+}
+
+impl Cluster {
+    /// Bootstraps a cluster without nodes.
+    pub async fn found(world: &World, (rng, breaks): (&Rng, Breaks), coverage: &Coverage) -> Self {
+        let store = Store::new(world, (rng, breaks), coverage);
+        let cluster_row = generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32])
+            .await
+            .expect("taking the first generation should succeed");
+        let log = Log::found(world, (rng, coverage), (cluster_row.generation, SHARDS));
+        let inner = Inner {
+            world: world.clone(),
+            rng: rng.fork(),
+            store,
+            log,
+            net: Net::new(world, rng),
+            nodes: Nodes::default(),
+            shop: Shop::new(world, rng.fork()),
+            coverage: coverage.clone(),
+            secret: cluster_row.secret,
+            groups: AtomicU64::new(1),
+            running: Mutex::default(),
+            starting: Mutex::default(),
+        };
+        Self(Arc::new(inner))
+    }
+
+    pub fn store(&self) -> &Store {
+        &self.0.store
+    }
+
+    /// The log of the actions' receiver.
+    pub fn arrivals(&self) -> Vec<Arrival> {
+        self.0.shop.arrivals.lock().clone()
+    }
+
+    pub fn coverage(&self) -> &Coverage {
+        &self.0.coverage
+    }
+
+    /// Starts or ends an outage of the store.
+    pub fn silence(&self, silent: bool) {
+        self.0.store.silence(silent);
+    }
+
+    pub fn log(&self) -> &Log {
+        &self.0.log
+    }
+
+    pub fn net(&self) -> &Net {
+        &self.0.net
+    }
+
+    pub fn nodes(&self) -> &Nodes {
+        &self.0.nodes
+    }
+
+    /// Starts a process, unless one with this name is running. Others can reach it once it has started.
+    pub async fn start(&self, name: &str) {
+        if self.0.nodes.get(name).is_some() || !self.0.starting.lock().insert(name.to_owned()) {
+            return;
+        }
+        self.begin(name).await;
+        self.0.starting.lock().remove(name);
+    }
+
+    async fn begin(&self, name: &str) {
+        let inner = &self.0;
+        let group = Group(inner.groups.fetch_add(1, Ordering::Relaxed));
+        let process = Process::new(&inner.world, group, (inner.rng.below(3_000), inner.rng.fork()));
+        let seat = LogClient::take(&inner.log);
+        let port = Port::new(&inner.store);
+        inner.world.note(&format!("{name} starts"));
+        loop {
+            let membership = self.membership(name);
+            let ports = self.ports(name, &process, &seat);
+            let runtime: Arc<dyn Runtime> = process.clone();
+            let rows = port.rows();
+            let started = process.within(start_cluster_node((runtime, rows), ports, membership)).await;
+            match started {
+                Some(Ok(many)) => {
+                    let serve = many.serve.clone();
+                    let router = many.router.clone();
+                    let name = name.to_owned();
+                    inner.running.lock().insert(name.clone(), many);
+                    inner.nodes.put(Node { name, process, serve, router, seat, port });
+                    return;
+                }
+                Some(Err(_)) => inner.world.sleep(Duration::from_millis(250)).await,
+                None => return seat.leave(),
+            }
+        }
+    }
+
+    fn membership(&self, name: &str) -> NodeIdentity {
+        let me = Join {
+            node: NodeName::from(name),
+            addresses: Addresses::default(),
+            zone: crate::sites::site_of(name).unwrap_or_default().to_owned(),
+            level: NEWEST,
+            nonce: Nonce(0),
+        };
+        NodeIdentity {
+            shards: SHARDS,
+            secret: self.0.secret,
+            // Unused, because the simulation has no edges.
+            customers: [0; 32],
+            me,
+            fence_checks: CheckPace { in_flight: 2, apart: Duration::ZERO },
+        }
+    }
+
+    fn ports(&self, name: &str, process: &Arc<Process>, seat: &Arc<LogClient>) -> Ports {
+        let peers = PeerLinks::new(&self.0.net, &self.0.nodes, name);
+        let outside = self.0.shop.clone();
+        Ports {
+            ownership_log: seat.clone(),
+            peers,
+            takeover_log: TakeoverLog::new(process.clone()),
+            outside,
+            local: holdfast_shard::LocalSettings::default(),
+        }
+    }
+
+    /// Whether a running node considers itself isolated, and therefore sends its clients to other nodes.
+    pub fn is_isolated(&self, name: &str) -> bool {
+        self.0.running.lock().get(name).is_some_and(|many| *many.isolated.borrow())
+    }
+
+    /// Kills a process immediately.
+    pub fn kill(&self, name: &str) {
+        if let Some(node) = self.0.nodes.remove(name) {
+            self.0.world.note(&format!("{name} is killed"));
+            self.0.coverage.see("an owner was killed");
+            self.clean_up(&node);
+        }
+    }
+
+    fn clean_up(&self, node: &Node) {
+        node.process.kill();
+        node.seat.leave();
+        let many = self.0.running.lock().remove(&node.name);
+        drop(many);
+    }
+
+    /// Removes the processes that have exited by themselves, and returns their names.
+    pub fn remove_exited(&self) -> Vec<String> {
+        let nodes = &self.0.nodes;
+        let remove_exited: Vec<Node> =
+            nodes.all().into_iter().filter(|node| node.process.is_dead()).collect();
+        remove_exited.iter().for_each(|node| {
+            nodes.remove(&node.name);
+            self.clean_up(node);
+        });
+        remove_exited.into_iter().map(|node| node.name).collect()
+    }
+
+    /// Evicts a node's current incarnation.
+    pub fn evict(&self, name: &str, reason: Reason) {
+        if let Some(incarnation) = self.0.log.incarnation_of(name) {
+            if self.0.nodes.get(name).is_some_and(|node| !node.process.is_dead()) {
+                self.0.coverage.see("a running owner was evicted");
+            }
+            // The result is ignored, because the incarnation may already have ended.
+            let _ = self.0.log.apply(&Command::Evict { incarnation, reason });
+        }
+    }
+
+    /// Stops a node gracefully.
+    pub async fn drain(&self, name: &str) {
+        let Some(node) = self.0.nodes.get(name) else { return };
+        let Some(many) = self.0.running.lock().remove(name) else { return };
+        self.0.world.note(&format!("{name} drains"));
+        self.0.coverage.see("a node was drained");
+        node.process.within(many.stop(Duration::from_secs(20))).await;
+        // It may have been killed and restarted meanwhile.
+        let same = self.0.nodes.get(name).is_some_and(|now| Arc::ptr_eq(&now.process, &node.process));
+        if same {
+            self.0.nodes.remove(name);
+        }
+        self.clean_up(&node);
+    }
+
+    /// Ends all faults.
+    pub fn calm(&self) {
+        self.0.store.heal();
+        self.0.log.fault_rates((0, 0));
+        self.0.net.heal();
+        for node in self.0.nodes.all() {
+            node.seat.cut(false);
+            node.port.cut(false);
+            node.port.slow_down(Duration::ZERO);
+        }
+    }
+
+    /// Stops everything, which breaks the reference cycles between nodes and their connections.
+    pub fn end(&self) {
+        for node in self.0.nodes.all() {
+            self.0.nodes.remove(&node.name);
+            self.clean_up(&node);
+        }
+        self.0.world.end();
+    }
+
+    /// Spawns a task that belongs to no process.
+    pub fn spawn(&self, what: impl Future<Output = ()> + Send + 'static) {
+        self.0.world.spawn(FOREVER, what);
+    }
+}

@@ -1,0 +1,168 @@
+//! Replaces Raft with one linearizable log that uses the production `apply`. It may lose its leader, be slow,
+//! leave outcomes unknown and show nodes a stale map, but never loses or reorders entries.
+
+mod seat;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_store::runtime::watch;
+use holdfast_ownership::View;
+use holdfast_ownership::{
+    Answer, Command, Incarnation, Map, NodeName, Rejection, Shard, State as IncarnationState, apply,
+};
+use parking_lot::Mutex;
+
+pub use self::seat::LogClient;
+use crate::coverage::Coverage;
+use crate::world::{Gate, Rng, World};
+
+/// A shared handle to the log.
+#[derive(Clone)]
+pub struct Log(Arc<Inner>);
+
+struct Inner {
+    world: World,
+    rng: Rng,
+    coverage: Coverage,
+    state: Mutex<State>,
+}
+
+struct State {
+    view: Arc<View>,
+    seats: BTreeMap<u64, Arc<Seen>>,
+    seated: u64,
+    /// There is no leader until this time.
+    leaderless_until: u64,
+    /// `unsure` is the rate of unknown outcomes, and `stale` is the rate of delayed map updates. Both are per
+    /// thousand.
+    unsure: u64,
+    stale: u64,
+    changes: u64,
+    /// When each shard last changed its owner.
+    since: BTreeMap<u16, u64>,
+}
+
+/// One process's view of the map.
+struct Seen {
+    view: Mutex<Arc<View>>,
+    changed: watch::Sender<u64>,
+    cut: Gate,
+}
+
+impl Log {
+    /// A log that is bootstrapped with this generation.
+    pub fn found(
+        world: &World,
+        (rng, coverage): (&Rng, &Coverage),
+        (generation, shards): (u32, u16),
+    ) -> Self {
+        let mut map = Map::default();
+        let founded = apply(&mut map, &Command::Found { generation, shards }, 1);
+        assert_eq!(founded, Ok(Answer::Done), "bootstrapping a new map should succeed");
+        let state = State {
+            view: Arc::new(View { map: Arc::new(map), applied: 1 }),
+            seats: BTreeMap::new(),
+            seated: 0,
+            leaderless_until: 0,
+            unsure: 0,
+            stale: 0,
+            changes: 0,
+            since: BTreeMap::new(),
+        };
+        let world = world.clone();
+        let rng = rng.fork();
+        let coverage = coverage.clone();
+        Self(Arc::new(Inner { world, rng, coverage, state: Mutex::new(state) }))
+    }
+
+    /// Leaves the log without a leader for `pause`.
+    pub fn lose_leader(&self, pause: Duration) {
+        let until = self.0.world.now() + u64::try_from(pause.as_nanos()).unwrap_or(0);
+        let mut state = self.0.state.lock();
+        state.leaderless_until = state.leaderless_until.max(until);
+    }
+
+    /// Sets the rates of unknown outcomes and delayed map updates, per thousand.
+    pub fn fault_rates(&self, (unsure, stale): (u64, u64)) {
+        let mut state = self.0.state.lock();
+        (state.unsure, state.stale) = (unsure, stale);
+    }
+
+    /// The number of ownership changes so far.
+    pub fn changes(&self) -> u64 {
+        self.0.state.lock().changes
+    }
+
+    /// The latest map.
+    pub fn map(&self) -> Arc<Map> {
+        self.0.state.lock().view.map.clone()
+    }
+
+    /// A node's incarnation, unless it is evicted.
+    pub fn incarnation_of(&self, node: &str) -> Option<Incarnation> {
+        let map = self.map();
+        let incarnation = map.nodes().get(&NodeName::from(node))?.incarnation;
+        map.state(incarnation).is_some_and(IncarnationState::owns).then_some(incarnation)
+    }
+
+    /// The epoch of a shard.
+    pub fn epoch(&self, shard: u16) -> u64 {
+        self.map().holding(Shard(shard)).map_or(0, |holding| holding.epoch.0)
+    }
+
+    /// When a shard last changed its owner.
+    pub fn since(&self, shard: u16) -> u64 {
+        self.0.state.lock().since.get(&shard).copied().unwrap_or_default()
+    }
+
+    /// Commits a command now. Nodes see it after a delay.
+    pub fn apply(&self, command: &Command) -> Result<Answer, Rejection> {
+        let mut state = self.0.state.lock();
+        let index = state.view.applied + 1;
+        let mut map = Map::clone(&state.view.map);
+        let answer = apply(&mut map, command, index);
+        let moved = map.shards().zip(state.view.map.shards()).filter(|(now, before)| now != before);
+        let moved: Vec<u16> = moved.map(|((shard, _), _)| shard.0).collect();
+        state.changes += moved.len() as u64;
+        let now = self.0.world.now();
+        state.since.extend(moved.into_iter().map(|shard| (shard, now)));
+        let view = Arc::new(View { map: Arc::new(map), applied: index });
+        state.view = view.clone();
+        let seats = state.seats.clone();
+        let stale = state.stale;
+        drop(state);
+        self.0.world.note(&format!("log {index}: {command}: {answer:?}"));
+        for seen in seats.into_values() {
+            let late = self.0.rng.happens(stale);
+            let wait = if late { self.0.rng.between(50_000, 3_000_000) } else { self.0.rng.below(3_000) };
+            self.notify(seen, (view.clone(), wait));
+        }
+        answer
+    }
+
+    fn notify(&self, seen: Arc<Seen>, (view, micros): (Arc<View>, u64)) {
+        let log = self.clone();
+        self.0.world.after(Duration::from_micros(micros), move || {
+            if seen.cut.is_shut() {
+                // Retry until the partition heals.
+                log.notify(seen.clone(), (view, 100_000));
+                return;
+            }
+            seen.see(&view);
+        });
+    }
+}
+
+impl Seen {
+    fn see(&self, view: &Arc<View>) {
+        let mut now = self.view.lock();
+        if view.applied <= now.applied {
+            return;
+        }
+        *now = view.clone();
+        drop(now);
+        self.changed.send_replace(view.applied);
+    }
+}

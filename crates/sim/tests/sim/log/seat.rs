@@ -1,0 +1,127 @@
+//! One process's connection to the log. During a partition, its map stays stale and its proposals do not
+//! arrive.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_store::runtime::watch;
+use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_ownership::View;
+use holdfast_ownership::{Answer, Command};
+
+use super::{Log, Seen};
+use crate::world::Gate;
+
+/// Implements `OwnershipLog` for one process.
+pub struct LogClient {
+    log: Log,
+    seen: Arc<Seen>,
+    number: u64,
+}
+
+impl LogClient {
+    /// Connects, starting with the latest map.
+    pub fn take(log: &Log) -> Arc<Self> {
+        let mut state = log.0.state.lock();
+        state.seated += 1;
+        let number = state.seated;
+        let view = parking_lot::Mutex::new(state.view.clone());
+        let seen =
+            Arc::new(Seen { view, changed: watch::channel(state.view.applied).0, cut: Gate::default() });
+        state.seats.insert(number, seen.clone());
+        drop(state);
+        Arc::new(Self { log: log.clone(), seen, number })
+    }
+
+    /// Starts or ends a network partition between this process and the log.
+    pub fn cut(&self, off: bool) {
+        self.seen.cut.shut(off);
+    }
+
+    /// Disconnects.
+    pub fn leave(&self) {
+        self.log.0.state.lock().seats.remove(&self.number);
+    }
+}
+
+impl OwnershipLog for LogClient {
+    fn view(&self) -> Arc<View> {
+        self.seen.view.lock().clone()
+    }
+
+    fn changed(&self) -> watch::Receiver<u64> {
+        self.seen.changed.subscribe()
+    }
+
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+        let log = self.log.clone();
+        let seen = self.seen.clone();
+        Box::pin(async move {
+            seen.cut.passes().await;
+            log.reached().await;
+            if log.fails() {
+                log.perhaps_later(command);
+                return Err(ProposalUnknown("the proposal timed out".into()));
+            }
+            let joins = matches!(command, Command::Join(_));
+            let answer = log.apply(&command);
+            let index = log.0.state.lock().view.applied;
+            log.pause(3_000).await;
+            seen.cut.passes().await;
+            if log.fails() {
+                return Err(ProposalUnknown("its answer was lost".into()));
+            }
+            // As with Raft, a proposer sees its own change before it gets the response.
+            let view = log.0.state.lock().view.clone();
+            if view.applied >= index {
+                seen.see(&view);
+            }
+            match answer {
+                // As in the production adapter, a rejection of anything but a join counts as `Unchanged`.
+                Err(_) if !joins => Ok(Answer::Unchanged),
+                answer => answer.map_err(|rejection| ProposalUnknown(rejection.to_string())),
+            }
+        })
+    }
+}
+
+impl Log {
+    /// Waits for the network delay, and until there is a leader.
+    async fn reached(&self) {
+        self.pause(3_000).await;
+        loop {
+            let until = self.0.state.lock().leaderless_until;
+            let left = until.saturating_sub(self.0.world.now());
+            if left == 0 {
+                return;
+            }
+            self.0.world.sleep(Duration::from_nanos(left)).await;
+        }
+    }
+
+    /// Commits the command after a delay, or never.
+    fn perhaps_later(&self, command: Command) {
+        if self.0.rng.happens(500) {
+            let log = self.clone();
+            let wait = Duration::from_millis(self.0.rng.below(5_000));
+            self.0.world.after(wait, move || {
+                // The proposer has already timed out.
+                let _ = log.apply(&command);
+            });
+        }
+    }
+
+    fn fails(&self) -> bool {
+        let unsure = self.0.state.lock().unsure;
+        let fails = self.0.rng.happens(unsure);
+        if fails {
+            self.0.coverage.see("a proposal to the log had an unknown outcome");
+        }
+        fails
+    }
+
+    async fn pause(&self, micros: u64) {
+        self.0.world.sleep(Duration::from_micros(self.0.rng.below(micros))).await;
+    }
+}

@@ -1,0 +1,51 @@
+//! The registry through which peers and clients find running processes.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard::router::PeerServer;
+use parking_lot::Mutex;
+
+use crate::log::LogClient;
+use crate::store::port::Port;
+use crate::world::process::Process;
+
+/// A running process.
+#[derive(Clone)]
+pub struct Node {
+    pub name: String,
+    pub process: Arc<Process>,
+    pub serve: PeerServer,
+    pub router: Arc<dyn StaffRouter>,
+    pub seat: Arc<LogClient>,
+    pub port: Arc<Port>,
+}
+
+/// A shared handle to the registry.
+#[derive(Clone, Default)]
+pub struct Nodes(Arc<Mutex<BTreeMap<String, Node>>>);
+
+impl Nodes {
+    pub fn get(&self, name: &str) -> Option<Node> {
+        self.0.lock().get(name).cloned()
+    }
+
+    pub fn put(&self, node: Node) {
+        self.0.lock().insert(node.name.clone(), node);
+    }
+
+    pub fn remove(&self, name: &str) -> Option<Node> {
+        self.0.lock().remove(name)
+    }
+
+    /// All registered processes, including dead ones.
+    pub fn all(&self) -> Vec<Node> {
+        self.0.lock().values().cloned().collect()
+    }
+
+    /// The live processes, sorted by name.
+    pub fn living(&self) -> Vec<Node> {
+        self.0.lock().values().filter(|node| !node.process.is_dead()).cloned().collect()
+    }
+}

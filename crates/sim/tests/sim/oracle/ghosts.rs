@@ -1,0 +1,31 @@
+//! Guarantee P4: every event that a reader saw is in the final transcript, unchanged.
+
+use std::sync::Arc;
+
+use holdfast_conversation::session::event::Event;
+
+use super::Session;
+
+/// Checks that all readers see the same event at a seq.
+pub(super) fn shown(session: &Session, event: &Arc<Event>) -> Option<String> {
+    let before = session.shown.get(&event.seq.0)?;
+    (before != event)
+        .then(|| format!("P4: {} is shown as {:?} and was shown as {:?}", event.seq, event.what, before.what))
+}
+
+/// Checks that the record has every event that was shown, and no rejected request.
+pub(super) fn audit(session: &Session, record: &[Event]) -> Vec<String> {
+    let mut found = Vec::new();
+    for (seq, event) in &session.shown {
+        let stands = usize::try_from(*seq).ok().and_then(|seq| record.get(seq.checked_sub(1)?));
+        if stands != Some(&**event) {
+            found.push(format!("P4: {:?} was shown at {seq}, which holds {:?}", event.what, stands));
+        }
+    }
+    for (id, why) in session.refused.iter().filter(|(id, _)| !session.acked.contains_key(*id)) {
+        if let Some(event) = record.iter().find(|event| event.id.as_ref() == Some(id)) {
+            found.push(format!("P4: {} was rejected ({why}) but is stored at {}", id.0, event.seq));
+        }
+    }
+    found
+}

@@ -1,0 +1,210 @@
+//! The oracle records clients' requests, responses and reads, and checks them against `docs/promises.md`. A
+//! request without a response may or may not have taken effect. Safety is checked at every step, and the rest
+//! at the end.
+//!
+//! | Module | Promise |
+//! |---|---|
+//! | `durable` | P1: acknowledged messages are durable |
+//! | `order` | P2: all readers see one order, without gaps |
+//! | `once` | P3: each message is stored once |
+//! | `ghosts` | P4: readers see only events of the final transcript |
+//! | `owners` | P5: only one owner acknowledges |
+//! | `nobody` | P6: recovery needs no client action |
+//! | `views` | P7: readers see only events for their audience |
+//! | `capacity` | P9: agents stay within capacity |
+//! | `replay` | P10: replaying the events reproduces the state |
+//! | `bounds` | P11: writes in flight are bounded |
+//! | `actions` | P15: a write arrives only as agreed, and at most once |
+//! | `feed` | A consumer of the change feed misses no journal |
+
+mod actions;
+mod bounds;
+mod capacity;
+mod durable;
+pub mod feed;
+mod ghosts;
+pub mod nobody;
+mod once;
+mod order;
+mod owners;
+mod replay;
+mod views;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError};
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use parking_lot::Mutex;
+
+use crate::store::Store;
+use crate::world::World;
+
+/// The maximum number of recorded failures.
+const KEPT: usize = 20;
+
+/// Everything that clients have observed of one session.
+#[derive(Default)]
+pub struct Session {
+    /// The events that any reader saw, by seq.
+    shown: BTreeMap<u64, Arc<Event>>,
+    /// The seq at which readers saw each message.
+    stands: BTreeMap<MessageId, u64>,
+    /// The requests, by id.
+    asked: BTreeMap<MessageId, ActRequest>,
+    /// The seq of each acknowledged message.
+    acked: BTreeMap<MessageId, u64>,
+    /// The requests that were rejected permanently.
+    refused: BTreeMap<MessageId, String>,
+    /// Each pair of seqs that a reader saw in succession.
+    steps: Vec<(Level, u64, u64)>,
+}
+
+/// A reader's access level.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Level {
+    Customer,
+    Staff,
+}
+
+/// A shared handle to the oracle.
+#[derive(Clone)]
+pub struct Oracle(Arc<Inner>);
+
+struct Inner {
+    world: World,
+    sessions: Mutex<BTreeMap<SessionId, Session>>,
+    failures: Mutex<Vec<String>>,
+}
+
+impl Oracle {
+    pub fn new(world: &World) -> Self {
+        let sessions = Mutex::default();
+        let failures = Mutex::default();
+        Self(Arc::new(Inner { world: world.clone(), sessions, failures }))
+    }
+
+    /// The violations, in the order of their detection.
+    pub fn failures(&self) -> Vec<String> {
+        self.0.failures.lock().clone()
+    }
+
+    /// Whether no violation has been found.
+    pub fn has_no_failures(&self) -> bool {
+        self.0.failures.lock().is_empty()
+    }
+
+    fn fails(&self, found: impl IntoIterator<Item = String>) {
+        for failure in found {
+            self.0.world.note(&format!("FAILURE {failure}"));
+            let mut failures = self.0.failures.lock();
+            if failures.len() < KEPT {
+                failures.push(failure);
+            }
+        }
+    }
+
+    fn with<R>(&self, id: SessionId, act: impl FnOnce(&mut Session) -> R) -> R {
+        act(self.0.sessions.lock().entry(id).or_default())
+    }
+
+    /// Records a request or its retry.
+    pub fn asks(&self, id: SessionId, _who: &Principal, ask: &ActRequest) {
+        self.with(id, |session| session.asked.insert(ask.id.clone(), ask.clone()));
+    }
+
+    /// Checks and records an acknowledgement.
+    pub fn acknowledged(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, receipt: &Receipt) {
+        self.0.world.note(&format!("{id}: {} is acknowledged at {}", ask.id.0, receipt.seq));
+        let found = self.with(id, |session| {
+            let mut found = Vec::new();
+            // Other acts may be no-ops that produce no event.
+            if matches!(ask.act, Act::Send { .. } | Act::Create { .. }) {
+                found.extend(owners::acknowledged(session, &ask.id, receipt));
+                found.extend(once::acknowledged(session, &ask.id, receipt));
+                found.extend(durable::acknowledged(session, &ask.id, receipt));
+                session.acked.insert(ask.id.clone(), receipt.seq.0);
+            }
+            found
+        });
+        self.fails(found.into_iter().map(|what| format!("{id}: {what}")));
+    }
+
+    /// Checks and records a permanent rejection.
+    pub fn rejected(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, error: &RequestError) {
+        self.0.world.note(&format!("{id}: {} is refused: {error}", ask.id.0));
+        let found = self.with(id, |session| {
+            session.refused.insert(ask.id.clone(), error.to_string());
+            durable::rejected(ask, error)
+        });
+        self.fails(found.map(|what| format!("{id}: {what}")));
+    }
+
+    /// Checks a permanent rejection of a read.
+    pub fn unreadable(&self, id: SessionId, _who: &Principal, after: Seq, error: &RequestError) {
+        let why = durable::unsound(error);
+        self.fails(why.map(|why| format!("{id}: P1: a read after {after} failed because the session {why}")));
+    }
+
+    /// Checks the response to a duplicate of an acknowledged request.
+    pub fn repeated(
+        &self,
+        (id, of): (SessionId, &MessageId),
+        first: &Receipt,
+        again: &Result<Receipt, RequestError>,
+    ) {
+        self.fails(once::repeated(of, first, again).map(|what| format!("{id}: {what}")));
+    }
+
+    /// Checks and records an event that a reader received after seq `after`.
+    pub fn shown(&self, (id, principal): (SessionId, &Principal), after: Seq, event: &Arc<Event>) {
+        let level = if principal.roles.is_empty() { Level::Customer } else { Level::Staff };
+        let found = self.with(id, |session| {
+            let mut found = Vec::new();
+            found.extend(order::shown(after, event));
+            found.extend(views::shown(level, event));
+            found.extend(ghosts::shown(session, event));
+            found.extend(once::shown(session, event));
+            found.extend(durable::shown(session, event));
+            session.steps.push((level, after.0, event.seq.0));
+            session.shown.entry(event.seq.0).or_insert_with(|| event.clone());
+            found
+        });
+        self.fails(found.into_iter().map(|what| format!("{id}: {what}")));
+    }
+
+    /// Checks an agent's summary against their capacity.
+    pub fn capacity(&self, name: &str, capacity: u32, summary: &AgentSummary) {
+        self.fails(capacity::stands(name, capacity, summary));
+    }
+
+    /// The final check, after all sessions are archived: compares the records with everything that clients
+    /// observed.
+    pub fn audit(&self, store: &Store) {
+        let sessions = self.0.sessions.lock();
+        let mut found = Vec::new();
+        for (id, session) in sessions.iter() {
+            let record = match replay::record(store, *id) {
+                Ok(record) => record,
+                Err(why) => {
+                    found.push(format!("{id}: {why}"));
+                    continue;
+                }
+            };
+            let of = [
+                order::audit(session, &record),
+                durable::audit(session, &record),
+                once::audit(&record),
+                ghosts::audit(session, &record),
+                replay::audit(store, *id, &record),
+            ];
+            found.extend(of.into_iter().flatten().map(|what| format!("{id}: {what}")));
+        }
+        found.extend(capacity::audit(store));
+        found.extend(bounds::audit(store));
+        drop(sessions);
+        self.fails(found);
+    }
+}

@@ -1,0 +1,13 @@
+//! Guarantee P5: only one owner acknowledges messages. Two owners would assign the same seq to different
+//! messages.
+
+use holdfast_shard_api::api::Receipt;
+use holdfast_base::types::MessageId;
+
+use super::Session;
+
+/// Checks that no other message was acknowledged with this seq.
+pub(super) fn acknowledged(session: &Session, id: &MessageId, receipt: &Receipt) -> Option<String> {
+    let (other, _) = session.acked.iter().find(|(of, seq)| **seq == receipt.seq.0 && *of != id)?;
+    Some(format!("P5: seq {} was acknowledged for both {} and {}", receipt.seq, id.0, other.0))
+}

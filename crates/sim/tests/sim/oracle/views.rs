@@ -1,0 +1,20 @@
+//! Guarantee P7: readers receive only events for their audience, in streams and pages alike.
+
+use std::sync::Arc;
+
+use holdfast_conversation::session::event::Event;
+use holdfast_base::types::{Audience, PartyId};
+
+use super::Level;
+
+/// Checks that a reader of this level may see the event.
+pub(super) fn shown(level: Level, event: &Arc<Event>) -> Option<String> {
+    let may = match event.audience {
+        Audience::All => true,
+        Audience::Only(party) => level == Level::Staff || party == PartyId(1),
+        Audience::Staff => level == Level::Staff,
+        Audience::Supervisors => level == Level::Staff,
+        Audience::Nobody => false,
+    };
+    (!may).then(|| format!("P7: {} for {:?} is shown to a {level:?}", event.seq, event.audience))
+}

@@ -1,0 +1,141 @@
+//! Simulated clients. Like browsers, they use any live node without knowing the owner, and retry with the
+//! same id until they get a result.
+
+pub mod agent;
+pub mod customer;
+pub mod follower;
+pub mod shopper;
+pub mod words;
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::Duration;
+
+use futures_util::FutureExt as _;
+use futures_util::future::{Either, select};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_conversation::session::rejection::Rejection;
+use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError};
+use holdfast_shard_api::api::{StaffRouter, place};
+use holdfast_base::types::SessionId;
+
+use crate::coverage::Coverage;
+use crate::log::Log;
+use crate::net::{Node, Nodes};
+use crate::oracle::Oracle;
+use crate::world::{FOREVER, Rng, World};
+
+/// The environment that clients share.
+#[derive(Clone)]
+pub struct ClientEnv {
+    pub world: World,
+    pub rng: Rng,
+    pub nodes: Nodes,
+    pub log: Log,
+    pub oracle: Oracle,
+    pub coverage: Coverage,
+    pub seed: u64,
+    pub shards: u16,
+    pub inputs: Arc<AtomicU64>,
+    /// Set when all clients must stop.
+    pub over: Arc<AtomicBool>,
+}
+
+impl ClientEnv {
+    /// A copy for a new client, with its own random stream.
+    pub fn person(&self) -> Self {
+        Self { rng: self.rng.fork(), ..self.clone() }
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.over.load(Ordering::Relaxed)
+    }
+
+    /// Spawns a client's task.
+    pub fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        self.world.spawn(FOREVER, task);
+    }
+
+    /// Sleeps for a random number of milliseconds in the range.
+    pub async fn pause(&self, (from, to): (u64, u64)) {
+        self.world.sleep(Duration::from_millis(self.rng.between(from, to))).await;
+    }
+
+    /// Picks a live node, as a load balancer would.
+    pub async fn node(&self) -> Node {
+        loop {
+            if let Some(node) = self.rng.pick(&self.nodes.living()) {
+                return node.clone();
+            }
+            self.pause((50, 100)).await;
+        }
+    }
+
+    /// Calls a random node's router. Returns `None` if the node dies or the call times out.
+    pub async fn call<T: Send + 'static>(
+        &self,
+        patience: u64,
+        call: impl FnOnce(&dyn StaffRouter) -> BoxFuture<T> + Send + 'static,
+    ) -> Option<T> {
+        let node = self.node().await;
+        let router = node.router.clone();
+        let late = self.world.sleep(Duration::from_millis(patience));
+        let asked = node.process.within(async move { call(&*router).await });
+        match select(asked.boxed(), late).await {
+            Either::Left((answer, _)) => answer,
+            Either::Right(_) => None,
+        }
+    }
+
+    /// A random timeout in milliseconds. Some are so short that the retry overlaps the first attempt.
+    fn patience(&self) -> u64 {
+        if self.rng.happens(150) { self.rng.between(5, 400) } else { self.rng.between(4_000, 15_000) }
+    }
+
+    /// Retries an act until its result is final. Returns `None` if the run ends first.
+    pub async fn retry_until_final(
+        &self,
+        principal: &Principal,
+        session: SessionId,
+        ask: &ActRequest,
+    ) -> Option<Result<Receipt, RequestError>> {
+        let epoch = self.log.epoch(place::shard_of_session(session, self.shards));
+        let mut tries = 0_u32;
+        self.oracle.asks(session, principal, ask);
+        while !self.is_over() {
+            self.inputs.fetch_add(1, Ordering::Relaxed);
+            tries += 1;
+            let by = principal.clone();
+            let again = ask.clone();
+            let answer = self.call(self.patience(), move |router| router.ask(by, session, again)).await;
+            match answer {
+                Some(Ok(receipt)) => {
+                    self.oracle.acknowledged((session, principal), ask, &receipt);
+                    let now = self.log.epoch(place::shard_of_session(session, self.shards));
+                    if receipt.repeated && tries > 1 && now != epoch {
+                        self.coverage.see("a retry was deduplicated after a takeover");
+                    }
+                    return Some(Ok(receipt));
+                }
+                Some(Err(error)) if !is_retryable(&error) => {
+                    self.oracle.rejected((session, principal), ask, &error);
+                    return Some(Err(error));
+                }
+                Some(Err(_)) | None => self.pause((5, 300)).await,
+            }
+        }
+        None
+    }
+}
+
+/// Whether an error is worth retrying.
+pub fn is_retryable(error: &RequestError) -> bool {
+    matches!(
+        error,
+        RequestError::Unknown
+            | RequestError::Busy { .. }
+            | RequestError::Full
+            | RequestError::Closing
+            | RequestError::Rejected(Rejection::Stale { .. } | Rejection::TooFast { .. })
+    )
+}

@@ -1,0 +1,96 @@
+//! Simulated customers who ask a bot for a refund, and the supervisor who approves the large ones.
+
+use holdfast_conversation::session::event::{ActionCommand, ActionEvent, ActionStep, Actor, EventKind};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::Principal;
+use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
+
+use super::ClientEnv;
+use super::words::{self, SUPERVISOR, ask, create_act, customer, message};
+
+/// The number of shoppers.
+pub const SHOPPERS: u64 = 3;
+/// The conversations of each.
+const VISITS: u64 = 6;
+/// The orders in each conversation. Only the last one needs approval, which ends the bot.
+const ORDERS: u64 = 3;
+
+/// Runs one shopper.
+pub async fn live(env: ClientEnv, number: u64) {
+    for visit in 0..VISITS {
+        let session = words::session(env.seed, 10_000 + number * VISITS + visit);
+        shop(&env, session).await;
+        decline_the_rest(&env, session).await;
+    }
+}
+
+/// A confirmed proposal outlasts the close, and delays the record until it is decided.
+async fn decline_the_rest(env: &ClientEnv, session: SessionId) -> Option<()> {
+    let (_, last) = read(env, words::auditor(), session).await?;
+    let proposal = last.filter(|last| matches!(last.step, ActionStep::Confirmed))?.proposal;
+    let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
+    let request = ask(&supervisor, ("decline", None), Act::Action(ActionCommand::Decline { proposal }));
+    env.retry_until_final(&supervisor, session, &request).await.map(drop)
+}
+
+/// Reads a conversation to its end. Returns that position, and the last step of an action that the reader saw.
+async fn read(
+    env: &ClientEnv,
+    principal: Principal,
+    session: SessionId,
+) -> Option<(Seq, Option<ActionEvent>)> {
+    let (mut from, mut last) = (Seq(0), None);
+    while !env.is_over() {
+        let principal = principal.clone();
+        match env.call(5_000, move |router| router.page(principal, session, from, 50)).await {
+            Some(Ok(page)) => {
+                for event in &page.events {
+                    if let EventKind::Action(action) = &event.what {
+                        last = Some((**action).clone());
+                    }
+                }
+                from = page.next;
+                if !page.more {
+                    return Some((from, last));
+                }
+            }
+            Some(Err(error)) if !super::is_retryable(&error) => return None,
+            Some(Err(_)) | None => env.pause((5, 300)).await,
+        }
+    }
+    None
+}
+
+async fn shop(env: &ClientEnv, session: SessionId) -> Option<()> {
+    let send = async |principal: Principal, id: String, act: Act| {
+        let request = ask(&principal, (&id, None), act);
+        env.retry_until_final(&principal, session, &request).await?.ok()
+    };
+    send(customer(), "create".into(), create_act("shop")).await?;
+    super::follower::begin(env, words::auditor(), session);
+    for order in 1..=ORDERS {
+        let action = if env.rng.happens(700) { "refund" } else { "credit" };
+        let text = format!("{action} {order} {}", if order == ORDERS { 80 } else { 20 });
+        env.pause((100, 2_000)).await;
+        send(customer(), format!("ask{order}"), message(&text, Audience::All)).await?;
+        env.pause((500, 3_000)).await;
+        let answer = if env.rng.happens(850) { "Yes" } else { "No" };
+        let (seen, _) = read(env, customer(), session).await?;
+        let id = format!("answer{order}");
+        let request = ask(&customer(), (&id, Some(seen.0)), message(answer, Audience::All));
+        env.retry_until_final(&customer(), session, &request).await?.ok()?;
+        env.pause((500, 3_000)).await;
+    }
+    if let Some(proposal) = env.oracle.latest_proposal(session) {
+        let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
+        let is_approved = env.rng.happens(800);
+        let command = if is_approved {
+            ActionCommand::Approve { proposal }
+        } else {
+            ActionCommand::Decline { proposal }
+        };
+        send(supervisor, "decision".into(), Act::Action(command)).await;
+    }
+    env.pause((0, 2_000)).await;
+    send(customer(), "close".into(), Act::Close).await.map(drop)
+}

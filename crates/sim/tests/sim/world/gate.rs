@@ -1,0 +1,51 @@
+//! Blocks tasks temporarily, and wakes them in arrival order. Tokio's own primitives wake several waiters in
+//! an order that a seed cannot reproduce.
+
+use std::sync::Arc;
+
+use holdfast_store::runtime::oneshot;
+use parking_lot::Mutex;
+
+/// A shared gate, initially open.
+#[derive(Clone, Default)]
+pub struct Gate(Arc<Mutex<State>>);
+
+#[derive(Default)]
+struct State {
+    shut: bool,
+    waiting: Vec<oneshot::Sender<()>>,
+}
+
+impl Gate {
+    /// Closes the gate, or opens it and wakes all waiters.
+    pub fn shut(&self, shut: bool) {
+        let mut state = self.0.lock();
+        state.shut = shut;
+        let waiting = if shut { Vec::new() } else { std::mem::take(&mut state.waiting) };
+        drop(state);
+        // A waiter may have been canceled.
+        waiting.into_iter().for_each(|bell| bell.send(()).unwrap_or_default());
+    }
+
+    /// Whether the gate is closed.
+    pub fn is_shut(&self) -> bool {
+        self.0.lock().shut
+    }
+
+    /// Waits until the gate is open.
+    pub fn passes(&self) -> impl Future<Output = ()> + Send + 'static {
+        let gate = self.clone();
+        async move {
+            while let Some(rung) = gate.bell() {
+                // The gate may close again before this task runs, so the loop rechecks it.
+                let _ = rung.await;
+            }
+        }
+    }
+
+    fn bell(&self) -> Option<oneshot::Receiver<()>> {
+        let mut state = self.0.lock();
+        let (bell, rung) = oneshot::channel();
+        state.shut.then(|| state.waiting.push(bell)).map(|()| rung)
+    }
+}

@@ -1,0 +1,106 @@
+//! Implements `Runtime` for one simulated process, with an adjustable clock offset, seeded randomness, and
+//! tasks that end when it is killed.
+
+use std::future::Future;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use holdfast_store::runtime::{Runtime, TimeOfDay, oneshot, watch};
+use holdfast_base::types::Time;
+use parking_lot::Mutex;
+
+use super::{Group, Rng, World};
+
+/// The initial wall-clock time in milliseconds, which is in 2026.
+const BEGAN: u64 = 1_770_000_000_000;
+
+/// A process, from its start until it is killed.
+pub struct Process {
+    world: World,
+    group: Group,
+    /// Its wall-clock time at virtual time zero, in milliseconds.
+    clock: AtomicU64,
+    day: Mutex<TimeOfDay>,
+    rng: Rng,
+    dead: watch::Sender<bool>,
+}
+
+impl Process {
+    /// Creates a process in its own task group, with a clock that is `ahead` milliseconds fast.
+    pub fn new(world: &World, group: Group, (ahead, rng): (u64, Rng)) -> Arc<Self> {
+        let dead = watch::channel(false).0;
+        let system = BEGAN + ahead + world.now() / 1_000_000;
+        let day = Mutex::new(TimeOfDay::new(Time(system), world.now()));
+        let clock = AtomicU64::new(BEGAN + ahead);
+        Arc::new(Self { world: world.clone(), group, clock, day, rng, dead })
+    }
+
+    /// Sets the clock's offset, in milliseconds.
+    pub fn set_clock(&self, ahead: u64) {
+        self.clock.store(BEGAN + ahead, Ordering::Relaxed);
+    }
+
+    /// Drops all its tasks.
+    pub fn kill(&self) {
+        self.dead.send_replace(true);
+        self.world.kill(self.group);
+    }
+
+    /// Whether it was killed or has exited.
+    pub fn is_dead(&self) -> bool {
+        *self.dead.borrow()
+    }
+
+    /// Runs a future in this process. Returns `None` if the process dies first.
+    pub async fn within<T: Send + 'static>(
+        &self,
+        act: impl Future<Output = T> + Send + 'static,
+    ) -> Option<T> {
+        if self.is_dead() {
+            return None;
+        }
+        let (done, result) = oneshot::channel();
+        self.world.spawn(self.group, async move {
+            // The caller may have been canceled.
+            let _ = done.send(act.await);
+        });
+        result.await.ok()
+    }
+}
+
+impl Runtime for Process {
+    fn now(&self) -> Time {
+        let ticks = self.world.now();
+        let system = self.clock.load(Ordering::Relaxed) + ticks / 1_000_000;
+        self.day.lock().read(Time(system), ticks)
+    }
+
+    fn monotonic(&self) -> u64 {
+        self.world.now()
+    }
+
+    fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {
+        if !self.is_dead() {
+            self.world.spawn(self.group, task);
+        }
+    }
+
+    fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>> {
+        Box::pin(self.world.sleep(wait))
+    }
+
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        self.spawn(Box::pin(async move { work() }));
+    }
+
+    fn terminate(&self, why: &str) {
+        self.world.note(&format!("a process gives up: {why}"));
+        self.kill();
+    }
+
+    fn random(&self) -> u128 {
+        (u128::from(self.rng.next_u64()) << 64) | u128::from(self.rng.next_u64())
+    }
+}
