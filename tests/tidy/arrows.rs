@@ -21,8 +21,8 @@ const ORDER: [(&str, &str); 9] = [
 /// Folders that may use only these modules.
 const NARROW: [(&str, &str); 8] = [
     ("crates/base/src/types/", "types codec"),
-    ("crates/base/src/text/", "text"),
-    ("crates/base/src/masking/", "masking"),
+    ("crates/text/src/", "text"),
+    ("crates/text/src/masking/", "masking"),
     ("crates/conversation/src/contact/", "contact codec types text center"),
     ("crates/store/src/metrics/", "metrics"),
     // The stores and the protocol's rules know nothing of conversations.

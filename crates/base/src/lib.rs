@@ -6,11 +6,7 @@
 //! | [`codec`] | The row format of stored data and peer messages, and `#[derive(Row)]` |
 //! | [`limits`] | Limits that several modules share |
 //! | [`types`] | Identifiers, time and audiences |
-//! | [`text`] | Normalization, decoding and matching of typed text |
-//! | [`masking`] | Finds card numbers and other sensitive values |
 
 pub mod codec;
 pub mod limits;
-pub mod masking;
-pub mod text;
 pub mod types;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits::PROBLEMS_MAX;
-use holdfast_base::text::normalize::hint;
+use holdfast_text::normalize::hint;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use holdfast_base::text::matching::search_key;
 use holdfast_config::center::level::{self, Requirement};
 use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
+use holdfast_text::matching::search_key;
 use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;

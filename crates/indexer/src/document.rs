@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::masking::Masks;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::Audience;
 use holdfast_conversation::contact::Item;
 use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
 use holdfast_conversation::session::lookup::Lookup;
 use holdfast_conversation::session::{Head, RecordState};
 use holdfast_search::{Document, Filter};
+use holdfast_text::masking::Masks;
+use holdfast_text::normalize::fold;
 use serde::{Deserialize, Serialize};
 
 use crate::text::{Passages, amendments, item_texts};

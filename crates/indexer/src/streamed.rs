@@ -1,6 +1,5 @@
 //! Builds the document or the snippets of a conversation of any size, one page of events at a time.
 
-use holdfast_base::masking::{self, Masks};
 use holdfast_conversation::session::Reader;
 use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::Event;
@@ -8,6 +7,7 @@ use holdfast_search::{Document, Excerpts, Query};
 use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
 use holdfast_shard_api::config::upgrade::MASKED_LEVEL;
 use holdfast_store::runtime::Runtime;
+use holdfast_text::masking::{self, Masks};
 
 use crate::document::{Collected, collected_document};
 use crate::handle::blocking;

@@ -1,7 +1,5 @@
 //! The searchable text of conversations and items. The index and the snippets both use it, so they agree.
 
-use holdfast_base::masking::Masks;
-use holdfast_base::text::phone;
 use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::{Item, Policy};
@@ -10,6 +8,8 @@ use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::{Event, EventKind, Notice};
 use holdfast_conversation::session::lookup;
 use holdfast_search::{Excerpts, Query, QueryError, excerpts};
+use holdfast_text::masking::Masks;
+use holdfast_text::phone;
 
 use crate::overflow::Overflow;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_tokens::Kind;
+use holdfast_text::tokens::Kind;
 use tantivy::directory::RamDirectory;
 use tantivy::query::{EnableScoring, Query as _, TermQuery};
 use tantivy::schema::{Field, IndexRecordOption, Schema, TextFieldIndexing, TextOptions};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use holdfast_tokens::Kind;
+use holdfast_text::tokens::Kind;
 use regex::{Captures, Regex};
 
 use crate::terms::{is_katakana, is_number, is_stop_word, root, stem_term, stop_words_of, words};

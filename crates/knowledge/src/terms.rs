@@ -4,7 +4,7 @@
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
-use holdfast_tokens::{Kind, Tokens};
+use holdfast_text::tokens::{Kind, Tokens};
 
 /// The characters that the forms of a word usually share.
 const STEM_CHARS: usize = 5;

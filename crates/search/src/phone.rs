@@ -2,7 +2,7 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use holdfast_tokens::digit;
+use holdfast_text::tokens::digit;
 
 /// Maps a possible phone number, as ASCII digits with an optional leading `+`, to its terms. Two numbers match
 /// if they share a term.

@@ -1,7 +1,7 @@
 //! The query syntax: words, `prefix*` and `"phrases"`, all of which must match. There are no operators or field
 //! names, so punctuation never causes an error.
 
-use holdfast_tokens::{Kind, Token, Tokens, with_digraphs};
+use holdfast_text::tokens::{Kind, Token, Tokens, with_digraphs};
 use serde::{Deserialize, Serialize};
 
 use crate::Id;

@@ -3,7 +3,7 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use holdfast_tokens::Tokens;
+use holdfast_text::tokens::Tokens;
 
 use crate::query::{Phrase, Term};
 

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::ops::Range;
 
-use holdfast_tokens::{Token, Tokens, extends_cluster};
+use holdfast_text::tokens::{Token, Tokens, extends_cluster};
 use serde::{Deserialize, Serialize};
 
 use crate::phone::{self, Number, PhoneTerms};

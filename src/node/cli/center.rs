@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use anyhow::{Context as _, anyhow, bail};
 use holdfast_base::limits;
-use holdfast_base::text::encoding;
 use holdfast_config::center::version::Force;
 use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
 use holdfast_editor::{Caller, Finding, Proposal, Review, Snapshot};
+use holdfast_text::encoding;
 
 use super::super::exit::Exit;
 use super::admin::consequences::{confirm_discard, warn_of_overwritten, warn_of_retention};

@@ -7,8 +7,8 @@ use anyhow::Context as _;
 use clap::Subcommand;
 use holdfast_api::scenes::play;
 use holdfast_api::scenes::scene::{self, Line, Scene, What};
-use holdfast_base::text::encoding;
 use holdfast_config::center::Center;
+use holdfast_text::encoding;
 
 use super::super::exit::Exit;
 use super::UsageError;

@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
-use holdfast_base::masking::{DEFAULT, Masked, Masks};
-use holdfast_base::text::encoding;
-use holdfast_base::text::normalize::hint;
 use holdfast_config::center::{Center, Service, meant};
 use holdfast_store::runtime::SystemRuntime;
+use holdfast_text::encoding;
+use holdfast_text::masking::{DEFAULT, Masked, Masks};
+use holdfast_text::normalize::hint;
 
 use super::super::exit::Exit;
 use super::{UsageError, center};

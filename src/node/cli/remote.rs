@@ -77,7 +77,7 @@ impl Node {
             Some(file) => {
                 let cannot = || format!("cannot read {}", file.display());
                 let bytes = std::fs::read(file).with_context(cannot)?;
-                holdfast_base::text::encoding::text(&bytes).with_context(cannot)?
+                holdfast_text::encoding::text(&bytes).with_context(cannot)?
             }
             None => std::env::var("HOLDFAST_KEY")
                 .ok()

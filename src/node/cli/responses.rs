@@ -7,9 +7,9 @@ use std::path::{Component, Path, PathBuf};
 use clap::{Args, Subcommand};
 use holdfast_api::responses::{Responses, read_stored, removal_warning, with_files};
 use holdfast_base::limits;
-use holdfast_base::text::encoding;
 use holdfast_config::center::write_size;
 use holdfast_outbound::files::library::LibraryId;
+use holdfast_text::encoding;
 
 use super::super::exit::Exit;
 use super::remote::{Node, RESPONSES, block_on};

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{ArgGroup, Args, Subcommand};
-use holdfast_base::text::encoding;
 use holdfast_base::types::Time;
 use holdfast_config::center::{self, Center, Origin, Source};
 use holdfast_outbound::json::time::{self, Moment};
 use holdfast_spreadsheet::{Worksheet, is_workbook};
+use holdfast_text::encoding;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 
 use super::super::exit::Exit;

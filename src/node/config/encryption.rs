@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use holdfast_base::text::normalize::distance;
+use holdfast_text::normalize::distance;
 use reqwest::Url;
 use serde::{Deserialize, Serialize};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use figment::value::{Dict, Value};
-use holdfast_base::text::normalize::{distance, fold};
+use holdfast_text::normalize::{distance, fold};
 
 use super::finding::{Finding, Origin, may_be_empty};
 use super::keys::{KEYS, Key};

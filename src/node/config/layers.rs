@@ -8,9 +8,9 @@ use std::path::{Path, PathBuf};
 use figment::providers::Serialized;
 use figment::value::{Dict, Map, Value};
 use figment::{Figment, Metadata, Profile, Provider};
-use holdfast_base::text::encoding;
-use holdfast_base::text::lookalike::Lookalike;
-use holdfast_base::text::normalize::nearest;
+use holdfast_text::encoding;
+use holdfast_text::lookalike::Lookalike;
+use holdfast_text::normalize::nearest;
 use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 

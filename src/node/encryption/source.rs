@@ -3,8 +3,8 @@
 use std::io::Read as _;
 use std::path::Path;
 
-use holdfast_base::text::encoding;
 use holdfast_encryption::keys::{Key, KeyRow, WrappedKey};
+use holdfast_text::encoding;
 use secrecy::zeroize::Zeroizing;
 
 use super::KeyError;

@@ -9,10 +9,10 @@ use holdfast_api::http::Params;
 use holdfast_api::resource::{Binary, handlers};
 use holdfast_api::routes::admin::audit::{ACCOUNT_CHANGE, account_changes};
 use holdfast_audit::{Class, Outcome};
-use holdfast_base::text::encoding;
 use holdfast_config::center::version::{Force, Provenance};
 use holdfast_outbound::json::responses::NewVersion;
 use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;

@@ -9,10 +9,10 @@ use holdfast_api::http::buffer;
 use holdfast_api::resource::{Binary, handlers};
 use holdfast_api::responses::{read_change, read_stored, removal_warning};
 use holdfast_base::limits;
-use holdfast_base::text::encoding;
 use holdfast_outbound::json::errors::Code;
 use holdfast_outbound::json::responses::NewVersion;
 use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;

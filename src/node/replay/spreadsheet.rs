@@ -1,9 +1,9 @@
 //! Reads the customers of a replay from CSV, as programs and spreadsheets save it: separated by commas,
 //! semicolons or tabs, with any line ends, and with times in milliseconds or seconds.
 
-use holdfast_base::text::normalize::{fold, hint};
 use holdfast_config::center::{Center, meant};
 use holdfast_spreadsheet::{Encoding, Reader, Record, SheetError, is_total};
+use holdfast_text::normalize::{fold, hint};
 
 use super::{Ending, Outcome, WAITS_MAX, Wait};
 

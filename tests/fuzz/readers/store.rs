@@ -93,7 +93,7 @@ fn session_replay(bytes: &[u8]) {
     let _ = session.effects();
     let service = &CENTER.services["support"];
     let queue = &CENTER.queues["support"];
-    let masks = holdfast_base::masking::Masks::default();
+    let masks = holdfast_text::masking::Masks::default();
     let rules = DecisionContext {
         service,
         queue,

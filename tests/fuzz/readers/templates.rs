@@ -1,9 +1,9 @@
 //! Templates, conditions, responses files, and the answers that customers type.
 
 use holdfast_api::responses;
-use holdfast_base::text::email::find_address;
-use holdfast_base::text::matching::{Match, contains_phrase, match_choice};
 use holdfast_config::center::flow::templates::{Budget, Context, Variables, check_condition, check_text};
+use holdfast_text::email::find_address;
+use holdfast_text::matching::{Match, contains_phrase, match_choice};
 
 use super::Reader;
 

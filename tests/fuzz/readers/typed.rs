@@ -3,12 +3,12 @@
 use std::sync::LazyLock;
 
 use holdfast_api::http::params::Params;
-use holdfast_base::masking::{Masks, known_names};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::{IdentifierKind, Reading};
 use holdfast_reports::local::{Period, Zone};
 use holdfast_search::{Hit, excerpts};
 use holdfast_store::store::contacts::HistoryCursor;
+use holdfast_text::masking::{Masks, known_names};
 
 use super::Reader;
 
@@ -55,7 +55,7 @@ fn parameters(text: &str) {
 }
 
 fn editor(bytes: &[u8]) {
-    let Ok(text) = holdfast_base::text::encoding::text(bytes) else { return };
+    let Ok(text) = holdfast_text::encoding::text(bytes) else { return };
     let name = text.split_once("[[flow.").and_then(|(_, rest)| rest.split(']').next()).unwrap_or_default();
     if let Ok(mut flow) = holdfast_editor::FlowText::parse(name, &text) {
         flow.steps.as_array_mut().expect("steps are a list").reverse();

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use holdfast_base::text::normalize::lines;
+use holdfast_text::normalize::lines;
 use holdfast_tools::corpus::{self, Conversation};
 use holdfast_tools::history::Side;
 use serde_json::json;

@@ -1,9 +1,9 @@
 //! Whatever is removed from the text of an email is in no HTML that a conversation keeps.
 
-use holdfast_base::masking::{DEFAULT, Masks};
 use holdfast_mail::Email;
 use holdfast_mail::credentials::Credential;
 use holdfast_mail::html::inflate;
+use holdfast_text::masking::{DEFAULT, Masks};
 use proptest::prelude::*;
 use proptest::sample::select;
 use regex::Regex;

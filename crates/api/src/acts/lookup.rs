@@ -1,12 +1,12 @@
 //! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
 //! the nearest name in the caller's own units.
 
-use holdfast_base::text::normalize::hint;
 use holdfast_config::center::{Center, meant};
 use holdfast_conversation::session::event::{Consult, ConsultTarget, Pull, Target};
 use holdfast_conversation::session::input::Act;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
+use holdfast_text::normalize::hint;
 
 /// Replaces the target of a transfer, consult or mention by its configured name.
 pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> Result<Act, Problem> {

@@ -6,8 +6,8 @@ use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVer
 use argon2::{Argon2, Params};
 use aws_lc_rs::digest::{SHA256, digest};
 use holdfast_base::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
-use holdfast_base::text::normalize::composed;
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_text::normalize::composed;
 use tokio::sync::Semaphore;
 
 /// A hash that matches no password. Its Argon2 parameters are those of `holdfast hash-password`.

@@ -4,8 +4,8 @@
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
 use holdfast_base::limits::WIRE_BYTES;
-use holdfast_base::text::normalize::hint;
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_text::normalize::hint;
 use serde::de::DeserializeOwned;
 
 use super::buffer;

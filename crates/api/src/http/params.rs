@@ -10,10 +10,10 @@ use axum::http::request::Parts;
 use axum::http::{HeaderName, HeaderValue};
 use axum::middleware::Next;
 use axum::response::Response;
-use holdfast_base::text::normalize::{distance, fold, hint};
 use holdfast_base::types::{Seq, Time};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time;
+use holdfast_text::normalize::{distance, fold, hint};
 use jiff::tz::TimeZone;
 use parking_lot::Mutex;
 

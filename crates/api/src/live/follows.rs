@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use axum::extract::ws::Message;
 use holdfast_audit::{Event, Outcome};
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_conversation::agent::event::Stage;
 use holdfast_conversation::session::event::AfterLeave;
@@ -18,6 +17,7 @@ use holdfast_outbound::json::frames::{BoardPart, FollowedSession, Frame, StaffSe
 use holdfast_shard_api::api::AgentSummary;
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_store::runtime::watch;
+use holdfast_text::normalize::fold;
 
 use super::connection::{AtWork, Connection};
 use super::jobs;

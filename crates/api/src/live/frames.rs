@@ -3,13 +3,13 @@
 use axum::extract::ws::{Message, Utf8Bytes};
 use holdfast_audit::Event;
 use holdfast_base::limits::{MALFORMED_FRAMES, WATCHES};
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId};
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{CustomerServerFrame, Frame, Op};
+use holdfast_text::normalize::line;
 
 use super::connection::{Connection, PendingRequest};
 use super::jobs;

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::ChannelAddress;
@@ -15,6 +14,7 @@ use holdfast_conversation::session::{Head, Rejection};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Receipt, RequestError, Summary};
 use holdfast_shard_api::history::fingerprints::Fingerprints;
+use holdfast_text::email::is_recipient;
 
 use super::contacts::contact_id_of;
 use super::{Caller, Permission};

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::limits::RECORDS_PAGE;
-use holdfast_base::text::email::is_typo_of;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_conversation::contact::provenance::{Source, Value};
 use holdfast_conversation::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
@@ -14,6 +13,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_text::email::is_typo_of;
 
 use super::contacts::errors::unavailable;
 use super::conversation::own_summary;

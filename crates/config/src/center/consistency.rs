@@ -1,6 +1,6 @@
 //! Rules that span several tables, checked after the last file is read.
 
-use holdfast_base::text::normalize::hint;
+use holdfast_text::normalize::hint;
 
 use super::reader::{Findings, Problem, SourceLocation};
 use super::sections::Center;

@@ -3,16 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use holdfast_base::masking::{self, Masks};
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::AgentId;
+use holdfast_text::masking::{self, Masks};
+use holdfast_text::normalize::fold;
 
 use super::sections::Center;
 use super::sections::contacts::Contacts;
 use super::sections::flow::steps::Flow;
 use super::sections::flow::{answers, survey};
-use super::sections::integrations::Mail;
-use super::sections::integrations::{Bot, Subscription};
+use super::sections::integrations::{Bot, Mail, Subscription};
 use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::routing::hours::Hours;
@@ -120,7 +119,7 @@ impl Center {
     /// `[mail]`, or else one of the unit, preferably the service's own.
     #[must_use]
     pub fn web_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
-        let sender = self.mail.as_ref().map(|mail| holdfast_base::text::email::unwrapped(&mail.from));
+        let sender = self.mail.as_ref().map(|mail| holdfast_text::email::unwrapped(&mail.from));
         let ranked = self.configured_channels().filter_map(|(name, channel)| {
             let (address, own) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
             let reasons = [

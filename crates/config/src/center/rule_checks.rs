@@ -1,7 +1,7 @@
 //! Checks rules against the services in which they run.
 
-use holdfast_base::text::normalize::hint;
 use holdfast_base::types::AgentId;
+use holdfast_text::normalize::hint;
 
 use super::reader::{Findings, SourceLocation};
 use super::sections::Center;

@@ -1,8 +1,8 @@
 //! A customer's address on a messaging channel, in the form under which it is looked up.
 
 use holdfast_base::codec::Redacted;
-use holdfast_base::text::phone;
 use holdfast_config::center::messaging::ChannelKind;
+use holdfast_text::phone;
 
 use super::{Identifier, IdentifierKind, limits};
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_base::text::phone;
+use holdfast_text::phone;
 
 use super::provenance::Supplied;
 use super::{Contact, Identifier, IdentifierKind, is_placeholder, names};

@@ -1,9 +1,9 @@
 //! An identifier is a kind and a normalized value by which a customer is recognized.
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::text::normalize::fold;
-use holdfast_base::text::{number, phone};
 use holdfast_config::center::IdentifyBy;
+use holdfast_text::normalize::fold;
+use holdfast_text::{number, phone};
 
 use super::limits;
 

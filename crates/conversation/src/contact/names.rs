@@ -1,6 +1,6 @@
 //! Names never identify a customer. These are their exact words; `search` adds prefixes and ignores accents.
 
-use holdfast_base::text::normalize::{fold, line};
+use holdfast_text::normalize::{fold, line};
 
 use super::limits;
 

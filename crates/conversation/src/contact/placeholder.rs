@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::normalize::fold;
-use holdfast_base::text::phone;
+use holdfast_text::normalize::fold;
+use holdfast_text::phone;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{Identifier, IdentifierKind, limits};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::normalize::fold;
-use holdfast_base::text::phone;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::{Center, Contacts};
+use holdfast_text::normalize::fold;
+use holdfast_text::phone;
 
 use super::coincidence::is_pattern;
 use super::{

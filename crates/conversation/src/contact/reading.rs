@@ -1,9 +1,9 @@
 //! The one reader of customer numbers, email addresses and phone numbers. It needs no configuration;
 //! [`super::Policy`] adds the rules that do.
 
-use holdfast_base::text::normalize::fold;
-use holdfast_base::text::phone::{self, Guess};
-use holdfast_base::text::{email, number};
+use holdfast_text::normalize::fold;
+use holdfast_text::phone::{self, Guess};
+use holdfast_text::{email, number};
 
 use super::{Identifier, IdentifierKind, InvalidIdentifier, is_placeholder, limits};
 

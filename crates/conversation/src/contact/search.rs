@@ -1,8 +1,8 @@
 //! Which contacts a search term matches. It folds text with the tokenizer of the full-text index, so contacts
 //! and conversations ignore the same differences.
 
-use holdfast_base::text::phone;
-use holdfast_tokens::{Kind, Tokens, with_digraphs};
+use holdfast_text::phone;
+use holdfast_text::tokens::{Kind, Tokens, with_digraphs};
 
 use super::{Contact, Identifier, IdentifierKind, Profile, limits};
 

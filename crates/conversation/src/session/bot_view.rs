@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use holdfast_base::masking::Masks;
+use holdfast_text::masking::Masks;
 
 use crate::session::event::{ActionStep, Envelope, Event, EventKind, MessageMeta, Notice};
 use crate::session::{Head, Reader, email};

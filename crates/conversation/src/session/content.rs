@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Decoded, Field, Fields, Redacted, Row, Writer};
 use holdfast_base::limits;
-use holdfast_base::text::matching::{Match, match_choice};
 use holdfast_base::types::{Seq, Time};
+use holdfast_text::matching::{Match, match_choice};
 
 use crate::session::Rejection;
 

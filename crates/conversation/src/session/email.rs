@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::SessionId;
 use holdfast_config::center::FileRules;
+use holdfast_text::salutation;
 
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, HtmlOmitted, MediaRef, MessageMeta};
 pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
-use holdfast_base::text::salutation;
-use holdfast_base::types::SessionId;
 
 /// The fact that every email has: [`PERSONAL`], [`UNATTENDED`] or [`AUTOMATIC_REPLY`].
 pub const KIND: &str = "email.kind";

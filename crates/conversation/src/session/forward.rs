@@ -2,7 +2,7 @@
 //! file. Only the quotes with [`OURS`] are Markdown, so a customer's text is never formatted. Stored forwards
 //! have no other marker, so the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
 
-use holdfast_base::text::normalize::{line, lines};
+use holdfast_text::normalize::{line, lines};
 
 const PARAGRAPH: &str = "\n\n";
 const FILE: &str = "📎 ";

@@ -6,11 +6,11 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use holdfast_base::codec::Row;
-use holdfast_base::masking::Masks;
-use holdfast_base::text::normalize::{fold, line, lines};
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
 use holdfast_config::center::integrations::parse_arguments;
+use holdfast_text::masking::Masks;
+use holdfast_text::normalize::{fold, line, lines};
 
 use crate::session::content::{Rich, Template};
 use crate::session::event::{

@@ -1,10 +1,10 @@
 //! Which rules an event triggers, and whether their conditions hold. Decisions and the backtest share this;
 //! `decide/inbox/automation.rs` has the effects.
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, SessionId, Time};
 use holdfast_config::center::templates::{Budget, Context, TemplateError, first_name};
 use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
+use holdfast_text::masking::Masks;
 
 use crate::contact::ChannelAddress;
 use crate::session::event::{Actor, Event, EventKind, InboxReason, TAGS_MAX};

@@ -2,9 +2,9 @@
 //! the session's state. After that, visibility depends only on an event's metadata, so live streams, resumed
 //! streams, the history and exports always show the same events.
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq};
 use holdfast_config::center::{Center, Service};
+use holdfast_text::masking::Masks;
 
 use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::session::state::messaging::moderation::Retraction;

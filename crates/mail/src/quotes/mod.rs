@@ -10,7 +10,7 @@ mod signature;
 
 use std::ops::Range;
 
-use holdfast_tokens::salutation::opens_salutation;
+use holdfast_text::tokens::salutation::opens_salutation;
 
 use self::ending::is_choice;
 pub(crate) use self::folding::Structure;

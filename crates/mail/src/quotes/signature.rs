@@ -1,6 +1,6 @@
 //! Recognizes signatures, and the footers of companies, lists and devices.
 
-use holdfast_tokens::salutation;
+use holdfast_text::tokens::salutation;
 
 use super::{ANSWER, BLOCK_LINES, REQUEST, ends_with_colon, is_blank};
 use crate::Headers;

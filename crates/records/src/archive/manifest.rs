@@ -5,9 +5,9 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
-use holdfast_base::text::encoding;
 use holdfast_base::types::Time;
 use holdfast_base::types::file::FileId;
+use holdfast_text::encoding;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;

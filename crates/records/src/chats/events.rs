@@ -5,7 +5,6 @@
 use std::path::PathBuf;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
 use holdfast_conversation::contact::{IdentifierKind, NAME_ATTRIBUTE};
@@ -13,6 +12,7 @@ use holdfast_conversation::session::event::{
     Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party, Reopened,
 };
 use holdfast_spreadsheet::shorten;
+use holdfast_text::normalize::fold;
 use serde_json::Value;
 
 use super::format::{Chat, Sender};

@@ -4,9 +4,9 @@ use std::fs;
 use std::io::{self, BufRead as _, BufReader, ErrorKind};
 use std::path::{Component, Path, PathBuf};
 
-use holdfast_base::text::normalize::lines;
 use holdfast_base::types::Time;
 use holdfast_mail::html::{PlainText, to_text};
+use holdfast_text::normalize::lines;
 use jiff::Timestamp;
 use sha2::{Digest as _, Sha256};
 

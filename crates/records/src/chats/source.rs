@@ -5,7 +5,7 @@ use std::io::{self, BufReader, Read};
 use std::path::Path;
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
-use holdfast_base::text::encoding;
+use holdfast_text::encoding;
 use serde_json::Value;
 
 use super::ChatError;

@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
 use holdfast_conversation::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Party,
     Reopened, ReservationCommand, SessionInit, StopReason,
 };
+use holdfast_text::normalize::line;
 
 use super::userdata::{Items, Userdata};
 use super::{Dropped, Summary};

@@ -14,9 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use holdfast_base::text::normalize::fold;
 use holdfast_conversation::contact::{Doubt, IdentifierKind, SharedNumbers};
 use holdfast_conversation::session::event::EventKind;
+use holdfast_text::normalize::fold;
 use sha2::{Digest as _, Sha256};
 
 use crate::ImportedRecord;

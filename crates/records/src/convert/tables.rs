@@ -5,12 +5,12 @@ use std::fs::File;
 use std::io::{self, Read, Seek as _};
 use std::path::Path;
 
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::AGENT_NAME;
 use holdfast_spreadsheet::{
     BYTES_MAX, Encoding, ROWS_MAX, Reader, SheetError, Worksheet, clean, header_key, is_workbook, shorten,
 };
+use holdfast_text::normalize::fold;
 
 use super::{ConvertError, input_error};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::{line, lines};
 use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, Reading};
+use holdfast_text::normalize::{line, lines};
 
 use super::{Dropped, Summary};
 

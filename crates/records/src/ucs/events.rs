@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::lines;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
 use holdfast_conversation::contact::is_placeholder;
 use holdfast_conversation::session::event::{
     Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party,
 };
+use holdfast_text::normalize::lines;
 
 use super::contact::{identifier_kind, take_contact};
 use super::xml::{Body, Entry, Transcript};

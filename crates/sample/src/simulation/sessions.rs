@@ -1,7 +1,6 @@
 //! Does for a conversation what a shard worker does: decides inputs, applies their events, performs the
 //! effects, and archives the record.
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::routing::RoutingRequest;
 use holdfast_base::types::{MessageId, Previous, Time};
 use holdfast_config::center::Service;
@@ -11,6 +10,7 @@ use holdfast_conversation::session::event::{Actor, DeliveryOutcome, DeliveryReco
 use holdfast_conversation::session::input::{Act, ActRequest, Input, ReservationReply};
 use holdfast_conversation::session::{DecisionContext, Effect, Presence, Session};
 use holdfast_store::store::codec::encode_event;
+use holdfast_text::masking::Masks;
 
 use super::offers::Place;
 use super::{ChatTask, Simulation, Task};

@@ -1,6 +1,6 @@
 //! The fields of the index, and the encoding of documents and terms.
 
-use holdfast_tokens::Tokens;
+use holdfast_text::tokens::Tokens;
 use tantivy::TantivyDocument;
 use tantivy::schema::{BytesOptions, FAST, Field, IndexRecordOption, Schema, TextFieldIndexing, TextOptions};
 use tantivy::tokenizer::{Token, TokenStream, Tokenizer};

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
 use holdfast_config::center::{Center, Grant, Person, Queue, SecretFiles, Service};
 use holdfast_store::runtime::watch;
+use holdfast_text::masking::Masks;
 use parking_lot::Mutex;
 
 use super::absences;

@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::Masks;
+use holdfast_text::masking::Masks;
 
 /// The different sets of masks that are remembered for one service.
 const SETS_MAX: usize = 16;

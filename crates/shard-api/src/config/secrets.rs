@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_base::text::encoding;
 use holdfast_config::center::{Secret, SecretFiles, is_secret_file_name};
 use holdfast_store::runtime::Runtime;
+use holdfast_text::encoding;
 
 use super::centers::Centers;
 use super::off_thread;

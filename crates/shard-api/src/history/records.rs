@@ -3,7 +3,6 @@
 //! never used to authorize a read of a transcript.
 
 use futures_util::future::try_join_all;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::{Head, RecordState, Undelivered};
@@ -12,6 +11,7 @@ use holdfast_store::store::erasure::ERASED;
 use holdfast_store::store::journal::record::{self, index_key, index_partition};
 use holdfast_store::store::monthly;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows};
+use holdfast_text::normalize::fold;
 use jiff::Timestamp;
 use jiff::civil::Date;
 

@@ -17,14 +17,13 @@ use std::io::Write;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use serde::{Deserialize, Serialize};
-
 pub use args::CorpusArgs;
 pub use chitchat::convert;
+use holdfast_base::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
+use holdfast_text::encoding;
+use serde::{Deserialize, Serialize};
 
 use super::history::Side;
-use holdfast_base::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
-use holdfast_base::text::encoding;
 
 /// One message of a conversation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,11 +4,11 @@
 use std::borrow::Cow;
 
 use anyhow::{Context, Result, bail, ensure};
+use holdfast_text::normalize::{fold, hint};
 use serde::{Deserialize, Deserializer, de};
 
 use super::{Conversation, Turn};
 use crate::history::Side;
-use holdfast_base::text::normalize::{fold, hint};
 
 /// Parses the conversations in `text`. `most` limits their number.
 ///

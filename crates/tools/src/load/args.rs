@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use clap::{Args, ValueEnum};
+use holdfast_text::encoding;
 
 use super::options::{Content, Credential, Options, Pace, Transport};
 use crate::check::Expect;
 use crate::corpus;
-use holdfast_base::text::encoding;
 
 /// Plays conversations as real customers and agents through the public API, and judges what they saw.
 ///

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use holdfast_text::masking::{DEFAULT, Masks};
 use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
 
@@ -13,7 +14,6 @@ use super::plan::{Pacer, Script};
 use super::strew;
 use crate::clock::{Clock, random};
 use crate::history::{ActorLog, HistoryWriter, Micros, Side};
-use holdfast_base::masking::{DEFAULT, Masks};
 
 /// The shared state of a run.
 pub(super) struct Run {

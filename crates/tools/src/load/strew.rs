@@ -105,8 +105,9 @@ impl Run {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_text::masking::Masks;
+
     use super::*;
-    use holdfast_base::masking::Masks;
 
     #[test]
     fn every_canary_is_masked() {

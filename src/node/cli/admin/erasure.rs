@@ -205,5 +205,5 @@ fn read_text(file: &Path, limit: u64) -> Result<String, UsageError> {
     if read.map_err(|error| wrong(&error))? as u64 > limit {
         return Err(wrong(&format!("it is larger than {} MiB", limit >> 20)));
     }
-    holdfast_base::text::encoding::text(&bytes).map_err(|error| wrong(&error))
+    holdfast_text::encoding::text(&bytes).map_err(|error| wrong(&error))
 }

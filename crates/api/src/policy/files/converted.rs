@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use axum::body::Body;
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::files::Upload;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::Principal;
+use holdfast_text::masking::Masks;
 
 use super::upload::{self, NewFile};
 use super::{Admission, store};

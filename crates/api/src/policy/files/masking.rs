@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use holdfast_base::masking::Masks;
 use holdfast_outbound::json::errors::Problem;
+use holdfast_text::masking::Masks;
 
 use crate::policy::ApiState;
 

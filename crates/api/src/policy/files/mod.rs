@@ -15,24 +15,22 @@ mod upload;
 
 use std::sync::Arc;
 
-use holdfast_base::masking::Masks;
+pub(crate) use forwards::remove_copies;
 use holdfast_base::types::{Role, SessionId};
 use holdfast_config::center::{FileRules, FilesSent};
 use holdfast_conversation::session::RecordState;
 use holdfast_outbound::files::Files;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, Summary};
+use holdfast_text::masking::Masks;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
-use super::ApiState;
-
-pub(crate) use forwards::remove_copies;
-pub use serve::repeat_removal;
-pub use serve::{Link, download, link, remove};
+pub use serve::{Link, download, link, remove, repeat_removal};
 pub(crate) use serve::{Shared, text_for_staff};
 pub use upload::{NewFile, upload};
 pub(crate) use upload::{announced, upload_as_asked};
+use utoipa::ToSchema;
+
+use super::ApiState;
 
 /// File limits of a conversation, and its customers' usage so far.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

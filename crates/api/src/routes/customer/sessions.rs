@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use holdfast_base::text::normalize::{line, lines};
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 use holdfast_config::center::{Center, Service, meant};
 use holdfast_conversation::contact::signed;
@@ -20,6 +19,7 @@ use holdfast_outbound::json::responses::session::SessionStatus;
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::request::FirstMessage;
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_text::normalize::{line, lines};
 
 use crate::auth::identity;
 use crate::auth::token::Claim;

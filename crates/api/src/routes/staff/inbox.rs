@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_conversation::session::{FollowUpReason, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::parking::Paging;
+use holdfast_text::normalize::fold;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -8,7 +8,6 @@ pub mod trial;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{
@@ -18,6 +17,7 @@ use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, 
 use holdfast_conversation::session::outbound::OutboundRequest;
 use holdfast_conversation::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
 use holdfast_outbound::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
+use holdfast_text::masking::Masks;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 

@@ -6,7 +6,7 @@ use std::fmt::Display;
 use std::ops::Range;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::line;
+use holdfast_text::normalize::line;
 use toml::de::DeValue;
 
 use super::findings::Findings;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::masking;
-use holdfast_base::text::normalize::hint;
+use holdfast_text::masking;
+use holdfast_text::normalize::hint;
 
 use super::problem::{Problem, SourceLocation};
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Display;
 
-use holdfast_base::text::lookalike::Lookalike;
-use holdfast_base::text::normalize::hint;
+use holdfast_text::lookalike::Lookalike;
+use holdfast_text::normalize::hint;
 use toml::de::DeTable;
 
 use super::input::{Input, Position, join};

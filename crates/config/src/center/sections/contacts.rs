@@ -1,6 +1,6 @@
 //! `[contacts]`: how returning customers are recognized.
 
-use holdfast_base::text::phone;
+use holdfast_text::phone;
 
 use crate::center::reader::formats::{Choice, List, TITLE};
 use crate::center::reader::{Format, Input, Section, Table};

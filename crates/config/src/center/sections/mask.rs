@@ -1,7 +1,7 @@
 //! `[mask.NAME]`: a custom masking rule, or options for a built-in one.
 
 use holdfast_base::limits;
-use holdfast_base::masking::{self, Pattern};
+use holdfast_text::masking::{self, Pattern};
 
 use crate::center::reader::formats::{Choice, Flag, TITLE, Text};
 use crate::center::reader::{Keys, SecretVisitor, Section, Table, TableInfo};

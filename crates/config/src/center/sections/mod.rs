@@ -17,8 +17,8 @@ pub mod tag;
 
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::Pattern;
 use holdfast_base::types::AgentId;
+use holdfast_text::masking::Pattern;
 
 use self::flow::Flows;
 use self::flow::steps::Flow;

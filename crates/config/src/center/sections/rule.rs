@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::fold;
-use holdfast_base::text::phrases::Phrases;
 use holdfast_base::types::AgentId;
+use holdfast_text::normalize::fold;
+use holdfast_text::phrases::Phrases;
 
 use super::flow::formats::is_userdata_key;
 use super::service::asynchronous::PARK_FOR_MAX;

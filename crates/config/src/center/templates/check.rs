@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_base::text::normalize::hint;
+use holdfast_text::normalize::hint;
 use minijinja::machinery::Instruction;
 use minijinja::tests::{is_filter, is_test};
 

@@ -1,7 +1,7 @@
 //! Renders the templates whose result is Markdown. No value can add a link, formatting or a line, however the
 //! template combines them: as in [URLs](super::url), the variables' marks are masked, and escaped at the end.
 
-use holdfast_base::text::normalize::lines;
+use holdfast_text::normalize::lines;
 use minijinja::value::ValueKind;
 
 use super::program::{Environments, Program};

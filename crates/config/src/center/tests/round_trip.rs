@@ -2,9 +2,9 @@
 
 #![expect(clippy::needless_update, reason = "a new key must not break this test")]
 
-use holdfast_base::masking::Pattern;
-use holdfast_base::text::normalize::lines;
 use holdfast_base::types::AgentId;
+use holdfast_text::masking::Pattern;
+use holdfast_text::normalize::lines;
 use proptest::prelude::*;
 
 use super::super::*;

@@ -1,7 +1,7 @@
 //! The rules for the names of tables.
 
-use holdfast_base::text::lookalike::Lookalike;
-use holdfast_base::text::normalize::fold;
+use holdfast_text::lookalike::Lookalike;
+use holdfast_text::normalize::fold;
 
 /// Names of 1 to 64 characters: `a-z`, `0-9` and these, with `-` last.
 #[derive(Clone, Copy)]

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::limits;
-use holdfast_base::text::lookalike::Lookalike;
+use holdfast_text::lookalike::Lookalike;
 use toml::de::Error;
 
 /// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.

@@ -30,7 +30,7 @@ impl Chat {
             waiting: 0,
             center: &self.center,
             queues: &(),
-            masks: &holdfast_base::masking::Masks::default(),
+            masks: &holdfast_text::masking::Masks::default(),
         };
         let decision = self.session.decide(&mut self.presence, input, &rules, now).ok()?;
         for draft in decision.drafts {

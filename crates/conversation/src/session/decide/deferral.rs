@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::own_address::{Correction, Mention};
 use holdfast_base::types::{Audience, Role, Seq, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
 use holdfast_config::center::{AtClosing, ServiceText};
 use holdfast_config::flow;
+use holdfast_text::own_address::{Correction, Mention};
 
 use super::DecisionBuilder;
 use super::custom_flow::Move;

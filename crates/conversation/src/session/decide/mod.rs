@@ -19,20 +19,19 @@ mod timers;
 
 use std::borrow::Cow;
 
-use holdfast_base::masking::EarlierMessages;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time};
 use holdfast_config::center::StaffRole;
+use holdfast_text::masking::EarlierMessages;
 
 use self::chat::messages;
 use crate::contact::signed;
-use crate::session::email;
 use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkReason};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
 use crate::session::{
     Decision, DecisionContext, Draft, MaskedParts, Phase, Presence, Present, Receipt, Rejection, Session,
-    TemplateFailure,
+    TemplateFailure, email,
 };
 
 /// A caller's privileges.

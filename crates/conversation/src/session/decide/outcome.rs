@@ -1,11 +1,11 @@
 //! The context of a decision, and its result.
 
 use holdfast_base::codec::Redacted;
-use holdfast_base::masking::Masks;
 use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 use holdfast_config::center::flow::templates::TemplateError;
 use holdfast_config::center::{Center, Features, Queue, Service};
+use holdfast_text::masking::Masks;
 
 use crate::session::MaskedParts;
 use crate::session::event::{Actor, Event, EventKind};

@@ -5,10 +5,10 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{PartyId, Role, Seq, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
 use holdfast_config::center::integrations::{Action, Bot, BotProtocol, Mail, Webhook};
+use holdfast_text::masking::Masks;
 
 use crate::session::content::{Answer, Rich};
 use crate::session::event::{ActionEnd, ActionOutcome};

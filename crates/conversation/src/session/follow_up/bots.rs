@@ -1,10 +1,10 @@
 //! Whether a bot has answered the customer, and whether the customer has confirmed it.
 
 use holdfast_base::codec::Row;
-use holdfast_base::text::bot_reply::{BotReply, is_prompt};
-use holdfast_base::text::cues::is_thanks;
-use holdfast_base::text::topic;
 use holdfast_config::center::flow::answers::SOLVED;
+use holdfast_text::bot_reply::{BotReply, is_prompt};
+use holdfast_text::cues::is_thanks;
+use holdfast_text::topic;
 
 use super::Author;
 use super::requests::Requests;

@@ -1,7 +1,7 @@
 //! What events mean for the fold in `waiting`, apart from the messages whose wording `track_content` reads.
 
-use holdfast_base::text::bot_reply::BotReply;
 use holdfast_base::types::{Audience, PartyId, Seq, Time};
+use holdfast_text::bot_reply::BotReply;
 
 use super::bots::BotAnswer;
 use super::wording::Wording;

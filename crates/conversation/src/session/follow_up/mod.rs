@@ -14,15 +14,15 @@ mod wording;
 
 use std::collections::VecDeque;
 
-use self::bots::BotDialog;
-use self::email::EmailProgress;
-pub use self::recipient::Recipient;
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::text::cues::{promises_contact, promises_later_reply};
 use holdfast_base::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 use holdfast_config::center::flow::steps::{ANSWERED, OTHER};
 use holdfast_config::center::flow::survey;
+use holdfast_text::cues::{promises_contact, promises_later_reply};
 
+use self::bots::BotDialog;
+use self::email::EmailProgress;
+pub use self::recipient::Recipient;
 use self::wording::Wording;
 use crate::session::event::{
     Actor, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState, Verdict,

@@ -2,7 +2,7 @@
 //! else.
 
 use holdfast_base::codec::Row;
-use holdfast_base::text::topic;
+use holdfast_text::topic;
 
 use super::bots::BotAnswer;
 use crate::session::Session;

@@ -1,8 +1,8 @@
 //! Distinguishes a customer's goodbye from a message that needs a reply. In doubt, a message needs one.
 
 use holdfast_base::codec::Row;
-use holdfast_base::text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
-use holdfast_base::text::cues::{is_promise, is_request};
+use holdfast_text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
+use holdfast_text::cues::{is_promise, is_request};
 
 use crate::session::Session;
 use crate::session::waiting::Trust;

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_base::masking::decoded_characters;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
 use holdfast_config::center::{Center, templates};
+use holdfast_text::masking::decoded_characters;
 use serde_json::Value;
 
 use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, TEXT, may_hide};

@@ -1,7 +1,7 @@
 //! Recognizes a redacted value in the other conversations of its thread.
 
-use holdfast_base::masking::Masks;
-use holdfast_base::text::email;
+use holdfast_text::email;
+use holdfast_text::masking::Masks;
 
 use super::{Planned, may_hide};
 use crate::session::event::{CharRange, Event, EventKind};

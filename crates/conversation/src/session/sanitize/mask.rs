@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
-use holdfast_base::masking::{EARLIER_MESSAGES, EarlierMessages, Keys, Masked, Masks, may_continue};
 use holdfast_base::types::Audience;
+use holdfast_text::masking::{EARLIER_MESSAGES, EarlierMessages, Keys, Masked, Masks, may_continue};
 
 use super::{Text, TextField};
 use crate::session::content::Rich;

@@ -4,8 +4,8 @@
 
 use std::borrow::Cow;
 
-use holdfast_base::masking::is_json;
-use holdfast_base::text::normalize::{line, lines};
+use holdfast_text::masking::is_json;
+use holdfast_text::normalize::{line, lines};
 use serde_json::{Map, Value};
 
 use super::Text;

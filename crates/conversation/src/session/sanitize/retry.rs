@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::{EarlierMessages, Masks};
+use holdfast_text::masking::{EarlierMessages, Masks};
 
 use super::{mask, validate};
 use crate::session::content::Rich;

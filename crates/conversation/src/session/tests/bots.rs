@@ -174,7 +174,7 @@ fn a_chat_with_a_bot_account_stops_without_wrap_up_when_the_customer_leaves() {
 #[test]
 fn a_bot_can_retry_a_conclusion_whose_summary_was_masked() {
     let mut play = with_bot_agent();
-    play.masks = holdfast_base::masking::Masks::new(holdfast_base::masking::DEFAULT, |_| None);
+    play.masks = holdfast_text::masking::Masks::new(holdfast_text::masking::DEFAULT, |_| None);
     let first = play.events.len();
     play.script("0:02 eve concludes done Pays with 4111111111111111");
     let id = play.events[first].id.clone().unwrap();

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::masking::{DEFAULT, Masks, Pattern};
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq};
+use holdfast_text::masking::{DEFAULT, Masks, Pattern};
 
 use super::play::session_init;
 use super::{Play, Start};

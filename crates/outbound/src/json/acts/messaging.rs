@@ -1,9 +1,9 @@
 //! The request fields that name a template, and the socket operations on one message.
 
-use holdfast_base::text::email;
 use holdfast_base::types::Seq;
 use holdfast_conversation::session::content::{Rich, Template};
 use holdfast_conversation::session::input::Act;
+use holdfast_text::email;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use holdfast_base::masking::{Masks, is_json};
 use holdfast_base::types::{Audience, Role};
 use holdfast_config::center::{Center, Service};
 use holdfast_conversation::session::event::{Actor, EventKind};
@@ -11,6 +10,7 @@ use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::placeholders::Protected;
 use holdfast_shard_api::api::background::{Scan, SourceError};
+use holdfast_text::masking::{Masks, is_json};
 
 use super::Error;
 use super::search::{Library, Search, generate};

@@ -1,7 +1,7 @@
 //! Finds the markers with which a language model ends its step. A marker counts when it stands alone or ends
 //! the reply. In a sentence, a question or a link it is ordinary text.
 
-use holdfast_base::text::matching::search_key;
+use holdfast_text::matching::search_key;
 
 /// The names of the markers, which are also the step's results. If a reply has both, the first wins.
 const RESULTS: [&str; 2] = ["agent", "solved"];

@@ -14,13 +14,13 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_shard_api::api::background::import::{RecordImport, RecordImported};
 use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
 use holdfast_store::store::rows::WriteRejection;
+use holdfast_text::masking::Masks;
 
 use super::{CONCURRENT_ENTRIES, Records, RecordsError};
 use crate::Invalid;

@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::MessageId;
 use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::{
@@ -13,6 +12,7 @@ use holdfast_conversation::session::event::{
 };
 use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::store::addresses::{event_id, message_id};
+use holdfast_text::normalize::line;
 
 use super::Inbox;
 use super::thread::Submission;

@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::Event;
@@ -16,6 +15,7 @@ use holdfast_shard_api::config::versions;
 use holdfast_shard_api::history::{idempotency, reading};
 use holdfast_store::store::journal::epoch_start::Chain;
 use holdfast_store::store::rows::Rows;
+use holdfast_text::masking::Masks;
 
 use super::Request;
 use super::senders::authors;

@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::{
     AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Role, Seq, SessionId, Terms,
     Time,
@@ -20,6 +19,7 @@ use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, 
 use holdfast_conversation::session::{DecisionContext, Effect, Presence, Queues, Rejection, Session};
 use holdfast_reports::{Basis, Dimension, Measure, Vector};
 use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
+use holdfast_text::masking::Masks;
 
 pub const ID: SessionId = SessionId([7; 16]);
 const CUSTOMER: PartyId = PartyId(1);

@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, bail};
 use clap::Args;
 use holdfast_api::auth::password::temporary;
-use holdfast_base::text::{encoding, phone};
 use holdfast_config::center::{self, Source, quoted};
 use holdfast_encryption::keys::Key;
+use holdfast_text::{encoding, phone};
 use secrecy::ExposeSecret as _;
 
 use self::cluster::Cluster;

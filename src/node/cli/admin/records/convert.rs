@@ -100,9 +100,7 @@ pub struct Ucs {
 }
 
 fn text(typed: &str) -> Result<String, &'static str> {
-    Some(holdfast_base::text::normalize::fold(typed))
-        .filter(|text| !text.is_empty())
-        .ok_or("must not be empty")
+    Some(holdfast_text::normalize::fold(typed)).filter(|text| !text.is_empty()).ok_or("must not be empty")
 }
 
 pub(super) fn run(command: &Convert) -> anyhow::Result<Exit> {
@@ -146,7 +144,7 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
     totals.iter().filter(|(_, count)| *count > 0).for_each(|(what, count)| println!("{what}: {count}"));
     for (kind, (count, first)) in unmapped {
         let line = format!("Not mapped: {kind}: {count}, first in conversation {first}");
-        println!("{}", holdfast_base::text::normalize::line(&line));
+        println!("{}", holdfast_text::normalize::line(&line));
     }
     let lacks_files = summary.dropped.contains_key(&Dropped::FileContent);
     let exit = print_details(summary, "Conversations");
@@ -174,7 +172,7 @@ fn convert_chats(options: &Chats) -> Result<Report, ConvertError> {
     let terminal = Terminal::new(None, "conversations read");
     chats::convert(&options.inputs, &options.out, &settings, |place, error| {
         if let Some(error) = error {
-            terminal.problem(&holdfast_base::text::normalize::line(&format!("{place}: {error}")));
+            terminal.problem(&holdfast_text::normalize::line(&format!("{place}: {error}")));
         }
         terminal.add(1);
     })
@@ -224,9 +222,7 @@ fn convert_ucs(options: &Ucs) -> Result<Summary, ConvertError> {
     let report = |place: &str, error: Option<&TranscriptError>| {
         bar.inc(1);
         if let Some(error) = error {
-            bar.suspend(|| {
-                eprintln!("{}", holdfast_base::text::normalize::line(&format!("{place}: {error}")))
-            });
+            bar.suspend(|| eprintln!("{}", holdfast_text::normalize::line(&format!("{place}: {error}"))));
         }
     };
     ucs::convert(&options.source, &options.out, &settings, report)

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use holdfast_audit::Class;
-use holdfast_base::text::normalize::line;
 use holdfast_config::center::Center;
 use holdfast_config::center::version::{Provenance, VersionSource, text_hash};
 use holdfast_conversation::session::event::Actor;
@@ -14,6 +13,7 @@ use holdfast_editor::{Caller, Change, Changes, Edit, Finding, Proposal, Report, 
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
 use holdfast_shard_api::api::{ApplyError, StaffRouter};
+use holdfast_text::normalize::line;
 use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;

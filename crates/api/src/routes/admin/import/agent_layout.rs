@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits::AGENT_QUEUES_MAX;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{AGENT_NAME, Center};
 use holdfast_spreadsheet::{Options, Row, Sheet, SheetColumn, header_key, shorten};
+use holdfast_text::normalize::fold;
 
 use super::plan::{Planned, Warnings};
 

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::{
@@ -14,6 +13,7 @@ use holdfast_conversation::contact::{
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
+use holdfast_text::normalize::fold;
 
 use super::json::ImportResult;
 use super::plan::{Plan, Planned, References, Warnings, reject_pair};

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use holdfast_base::text::normalize::nearest;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_spreadsheet::{Cause, Row, RowProblem, SheetColumn};
+use holdfast_text::normalize::nearest;
 
 use super::json::{ImportCounts, ImportRow, ImportStatus};
 
@@ -142,7 +142,7 @@ pub(super) fn reject_pair(rows: &mut [Planned], field: Option<&str>, pair: [usiz
 pub(super) fn reject_duplicate_names(rows: &mut [Planned]) {
     let mut first = HashMap::new();
     for index in 0..rows.len() {
-        let Some(name) = rows[index].row.get("name").map(holdfast_base::text::normalize::fold) else {
+        let Some(name) = rows[index].row.get("name").map(holdfast_text::normalize::fold) else {
             continue;
         };
         let earlier = *first.entry(name).or_insert(index);

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use axum::http::HeaderMap;
 use holdfast_base::limits::{NAME_CHARS, RESPONSES_BYTES};
-use holdfast_base::text::normalize::{fold, lines};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{ApplyError, Document};
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
+use holdfast_text::normalize::{fold, lines};
 
 use super::json::ImportResult;
 use super::plan::{Plan, Planned, References, reject_duplicate_names};

@@ -4,7 +4,6 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_conversation::agent::AgentRejection;
 use holdfast_conversation::agent::event::AgentAct;
@@ -12,6 +11,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::{acts, bodies};
 use holdfast_shard_api::api::{Receipt, RequestError};
+use holdfast_text::normalize::line;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -14,7 +14,6 @@ use std::time::Duration;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::{MAILBOX_PLACES, POLL_SECONDS};
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::AgentId;
 use holdfast_conversation::agent::event::{AgentAct, Stage};
 use holdfast_outbound::json::errors::Problem;
@@ -23,6 +22,7 @@ use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::{acts, bodies};
 use holdfast_shard_api::api::{AgentSummary, Delivery, Mailbox, Principal};
 use holdfast_store::runtime::mpsc;
+use holdfast_text::normalize::line;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::http::StatusCode;
 use holdfast_base::limits::NAME_CHARS;
-use holdfast_base::text::normalize::line;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::config::accounts::preferences::StoredView;
+use holdfast_text::normalize::line;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

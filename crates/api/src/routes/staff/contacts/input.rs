@@ -3,8 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::masking::Masks;
-use holdfast_base::text::normalize::{fold, hint, line, lines};
 use holdfast_base::types::ContactId;
 use holdfast_config::center::{Center, Service, meant};
 use holdfast_conversation::contact::{
@@ -12,6 +10,8 @@ use holdfast_conversation::contact::{
 };
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time;
+use holdfast_text::masking::Masks;
+use holdfast_text::normalize::{fold, hint, line, lines};
 
 use super::bodies::{AddItem, EditContact, IdentifierInput};
 use crate::policy::contacts::errors::too_large;

@@ -12,7 +12,6 @@ use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_base::limits::PAGE_RECORDS;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::RecordState;
@@ -23,6 +22,7 @@ use holdfast_search::Hit;
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
 use holdfast_shard_api::history::record_pages::is_cursor;
 use holdfast_store::store::contacts::HistoryCursor;
+use holdfast_text::normalize::fold;
 
 use self::search::Criteria;
 use crate::http::Params;

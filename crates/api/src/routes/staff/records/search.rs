@@ -1,7 +1,6 @@
 //! Record lists with a text query, or with a filter that the store's lists do not have.
 
 use axum::Json;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::SessionId;
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Head;
@@ -11,6 +10,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_search::{Filter, Hit, Query, Request};
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_text::normalize::fold;
 use serde::Serialize;
 use utoipa::ToSchema;
 

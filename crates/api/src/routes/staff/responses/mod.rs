@@ -10,12 +10,12 @@ use axum::body::Body;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits;
-use holdfast_base::text::encoding;
 use holdfast_base::types::{Audience, SessionId};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::{NewVersion, Written};
 use holdfast_shard_api::api::{ApplyError, Document};
+use holdfast_text::encoding;
 use serde::Serialize;
 use utoipa::ToSchema;
 

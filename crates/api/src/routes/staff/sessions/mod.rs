@@ -15,7 +15,6 @@ pub(super) mod start;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::SessionId;
 use holdfast_config::center::meant;
 use holdfast_conversation::session::Phase;
@@ -28,6 +27,7 @@ use holdfast_outbound::json::responses::session::SessionStatus;
 use holdfast_outbound::json::responses::{Invited, Written};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::Receipt;
+use holdfast_text::normalize::line;
 
 use crate::acts::email::{EmailForm, OrEmail};
 use crate::acts::{join_act, ops};

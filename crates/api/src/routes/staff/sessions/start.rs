@@ -4,8 +4,6 @@ use std::sync::Arc;
 
 use axum::http::header::LOCATION;
 use axum::response::{IntoResponse, Response};
-use holdfast_base::text::normalize::fold;
-use holdfast_base::text::phone;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, ChannelKind};
@@ -21,6 +19,8 @@ use holdfast_outbound::json::bodies::StaffCreate;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::messaging::inbound::{ChannelInbox, ThreadState};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_text::normalize::fold;
+use holdfast_text::phone;
 
 use super::compose::{self, EmailThread};
 use super::invited;

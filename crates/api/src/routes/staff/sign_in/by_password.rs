@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
 use holdfast_shard_api::config::accounts::security::AccountSecurity;
 use holdfast_shard_api::config::passwords::password_mark;
+use holdfast_text::normalize::fold;
 
 use super::{CREDENTIAL_BYTES, device, record_sign_in, sign_in_end, verify_password};
 use crate::auth::app_secret::SecretCipher;

@@ -17,7 +17,6 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::limits::{DEVICE_BYTES, STAFF_TOKEN};
-use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_conversation::agent::AgentRejection;
@@ -26,16 +25,16 @@ use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
 use holdfast_shard_api::api::RequestError;
+use holdfast_text::normalize::line;
 
 use self::by_password::Credentials;
+pub(crate) use self::profile::find_agent;
 use crate::auth::attempts::{Attempt, SignInAttempt};
 use crate::http::Body;
 use crate::policy::request::Origin;
 use crate::policy::staff::issue_token;
 use crate::policy::{ApiState, Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-
-pub(crate) use self::profile::find_agent;
 
 /// Maximum length of a name or password; thousands of attempts may be waiting for verification.
 const CREDENTIAL_BYTES: usize = 4_096;

@@ -1,11 +1,11 @@
 //! Changing one's own password.
 
 use axum::Json;
-use holdfast_base::text::normalize::composed;
 use holdfast_base::types::AgentId;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
 use holdfast_shard_api::config::passwords::password_mark;
+use holdfast_text::normalize::composed;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

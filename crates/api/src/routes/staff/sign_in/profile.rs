@@ -3,11 +3,11 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
-use holdfast_base::text::normalize::lines;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::config::accounts::security::AccountSecurity;
+use holdfast_text::normalize::lines;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -3,13 +3,13 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use futures_util::future::try_join_all;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::Time;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
 use holdfast_reports::metric::{Breakdown, Metric, Subject};
 use holdfast_statistics::query::{ContributionPage, Cursor, DrillDown};
+use holdfast_text::normalize::fold;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::body::Body;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
-use holdfast_base::text::normalize::{fold, hint};
 use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::local::{Period, PeriodError, Zone};
@@ -14,6 +13,7 @@ use holdfast_reports::table::Format;
 use holdfast_reports::table::csv::{CsvOptions, SEPARATORS};
 use holdfast_reports::{Basis, Dimension, WAIT_CLASSES};
 use holdfast_statistics::query::Selection;
+use holdfast_text::normalize::{fold, hint};
 
 use crate::http::Params;
 use crate::http::params::{FLAG, choice};

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use holdfast_base::text::normalize::fold;
+use holdfast_text::normalize::fold;
 use toml::de::DeValue;
 
 use crate::center::reader::format::Format;

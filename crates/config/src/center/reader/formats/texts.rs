@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::{fold, hint, lines};
+use holdfast_text::normalize::{fold, hint, lines};
 use toml::de::DeValue;
 
 use crate::center::reader::format::Format;

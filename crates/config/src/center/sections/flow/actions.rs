@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::fold;
+use holdfast_text::normalize::fold;
 
 use super::formats::{check_template, email_text, is_userdata_key, message, template};
 use crate::center::reader::formats::{

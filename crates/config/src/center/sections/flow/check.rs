@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::text::normalize::hint;
+use holdfast_text::normalize::hint;
 
 use super::steps::{ANSWERED, CLOSED, Flow, OTHER, Pause, Step, StepAction};
 use crate::center::reader::{Findings, Problem, SourceLocation};

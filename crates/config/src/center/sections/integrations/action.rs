@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Row;
 use holdfast_base::limits;
-use holdfast_base::text::normalize::hint;
+use holdfast_text::normalize::hint;
 use serde_json::{Map as Object, Value};
 
 use super::credentials::{KEY_BYTES, endpoint, secret_token};

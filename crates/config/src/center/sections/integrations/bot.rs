@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::fold;
+use holdfast_text::normalize::fold;
 
 use super::credentials::{KEY_BYTES, check_line, check_private_key, endpoint, key_id, secret_token, token};
 use super::knowledge::KnowledgeBot;

@@ -1,7 +1,7 @@
 //! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::hint;
+use holdfast_text::normalize::hint;
 
 use super::credentials::{check_signing_secret, endpoint};
 use super::event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};

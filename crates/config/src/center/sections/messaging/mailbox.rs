@@ -1,8 +1,8 @@
 //! The keys of an email channel.
 
 use holdfast_base::limits;
-use holdfast_base::text::email;
 use holdfast_base::types::Time;
+use holdfast_text::email;
 
 use super::channel::start_of_day;
 use crate::center::integrations::Mail;

@@ -1,7 +1,7 @@
 //! `[hours.NAME]`: weekly opening hours. The time zone database is compiled in.
 
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::Time;
+use holdfast_text::normalize::fold;
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _, ZonedDateTime};
@@ -57,7 +57,7 @@ impl Hours {
     #[must_use]
     pub fn describe_next_open(&self, now: Time, language: &str) -> Option<String> {
         let local = self.local(self.next_open(now).filter(|at| *at > now)?)?;
-        Some(holdfast_base::text::date::describe(&local, language))
+        Some(holdfast_text::date::describe(&local, language))
     }
 
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.

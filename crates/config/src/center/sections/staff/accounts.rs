@@ -1,8 +1,8 @@
 //! `[accounts]`: how staff sign in and are notified.
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::AgentId;
+use holdfast_text::normalize::fold;
 
 use super::agent::Agent;
 use super::roles::StaffRole;

@@ -1,7 +1,7 @@
 //! Applies parking and waking, and follows a woken conversation until an agent has it.
 
-use holdfast_base::text::own_address::Mention;
 use holdfast_base::types::{Role, Seq};
+use holdfast_text::own_address::Mention;
 
 use crate::session::content::Rich;
 use crate::session::event::{

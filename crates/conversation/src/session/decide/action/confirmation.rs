@@ -1,8 +1,8 @@
 //! Asks the customer to confirm an action, and reads the answer. No bot takes part in either.
 
-use holdfast_base::text::matching::{Match, match_choice};
 use holdfast_base::types::{Audience, PartyId, Seq, Time};
 use holdfast_config::center::{Center, ServiceText};
+use holdfast_text::matching::{Match, match_choice};
 
 use crate::session::content::{Answer, Content, Question, Rich};
 use crate::session::decide::DecisionBuilder;

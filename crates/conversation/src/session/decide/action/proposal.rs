@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::Masks;
 use holdfast_base::types::PartyId;
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Action, BindSource, parse_arguments};
+use holdfast_text::masking::Masks;
 use serde_json::{Map, Value};
 
 use crate::contact::{ChannelAddress, IdentifierKind, signed};

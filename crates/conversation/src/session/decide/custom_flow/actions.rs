@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::email::find_address;
 use holdfast_base::types::{AgentId, Audience, Role};
 use holdfast_config::center::ServiceText;
 use holdfast_config::center::flow::steps::{Call, Mail, QueueStep, Say, Set, Step, StepAction};
 use holdfast_config::flow::Command;
+use holdfast_text::email::find_address;
 
 use super::FlowPosition;
 use crate::session::Phase;

@@ -1,10 +1,10 @@
 //! What runs after the chat: the flow's steps from `closed` on, and the built-in survey.
 
-use holdfast_base::text::courtesy::{is_courtesy_to, is_goodbye_to};
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 use holdfast_config::center::flow::steps::{CLOSED, Flow};
 use holdfast_config::center::flow::{answers, survey};
 use holdfast_config::flow;
+use holdfast_text::courtesy::{is_courtesy_to, is_goodbye_to};
 
 use super::FlowPosition;
 use crate::session::decide::DecisionBuilder;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::courtesy::has_question_mark;
-use holdfast_base::text::email::{find_address, is_attempt};
-use holdfast_base::text::matching::{Match, match_choice};
 use holdfast_base::types::Audience;
 use holdfast_config::center::Center;
 use holdfast_config::center::flow::steps::{ANSWERED, Ask, Flow, OTHER, Step, StepAction};
 use holdfast_config::center::flow::survey;
+use holdfast_text::courtesy::has_question_mark;
+use holdfast_text::email::{find_address, is_attempt};
+use holdfast_text::matching::{Match, match_choice};
 
 use super::FlowPosition;
 use crate::session::content::{Content, Rich};

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::Audience;
+use holdfast_text::email::is_recipient;
 
 use crate::contact::ChannelAddress;
 use crate::session::decide::validate;

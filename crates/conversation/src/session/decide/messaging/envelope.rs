@@ -1,8 +1,8 @@
 //! Makes a reply one decision, with its files and steps. The first event of an email has the envelope.
 
-use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::messaging::Channel;
+use holdfast_text::email::is_recipient;
 
 use super::delivery::QUEUED_MESSAGES_MAX;
 use crate::contact::ChannelAddress;

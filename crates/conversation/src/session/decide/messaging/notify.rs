@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::text::email;
 use holdfast_base::types::{PartyId, Role, Seq, Time};
+use holdfast_text::email;
 
 use crate::contact::is_placeholder;
 use crate::session::decide::presence::STILL_CONNECTED;

@@ -2,9 +2,9 @@
 //! in the agent's own journal, which the session updates through its outbox.
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Via};
 use holdfast_config::center::StaffRole;
+use holdfast_text::normalize::fold;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{

@@ -1,6 +1,6 @@
 //! The HTML of a received email. Once submitted, it is never edited: whatever would have to change it removes it.
 
-use holdfast_base::masking::{EarlierMessages, Masks};
+use holdfast_text::masking::{EarlierMessages, Masks};
 
 use super::{Envelope, HtmlOmitted};
 use crate::session::event::EventKind;

@@ -1,7 +1,7 @@
 //! What a bot, an agent or a receiver gets wrong.
 
-use holdfast_base::masking::{DEFAULT, Masks};
 use holdfast_config::center::integrations::BindSource;
+use holdfast_text::masking::{DEFAULT, Masks};
 
 use super::*;
 

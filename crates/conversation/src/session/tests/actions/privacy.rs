@@ -48,7 +48,7 @@ fn redacted_arguments_are_never_sent_and_leave_nothing_in_the_state() {
 #[test]
 fn a_models_reasoning_is_masked_and_its_signatures_are_not() {
     let mut play = shop();
-    play.masks = holdfast_base::masking::Masks::new(holdfast_base::masking::DEFAULT, |_| None);
+    play.masks = holdfast_text::masking::Masks::new(holdfast_text::masking::DEFAULT, |_| None);
     let extra =
         r#"{"reasoning": ["So it is 4111 1111 1111 1111."], "signature": "a/4012888888881881/b"}"#.into();
     let call = BotProposal { action: "order".into(), arguments: "{}".into(), extra };

@@ -14,14 +14,13 @@ mod render;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-pub use self::render::render;
-use holdfast_base::masking::Masks;
+use holdfast_base::types::*;
 use holdfast_config::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
+use holdfast_text::masking::Masks;
 
+pub use self::render::render;
 use self::render::stamp;
 pub use crate::samples::session_init;
-use holdfast_base::types::*;
-
 use crate::session::event::*;
 use crate::session::input::*;
 use crate::session::*;

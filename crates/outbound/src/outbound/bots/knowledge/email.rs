@@ -1,7 +1,5 @@
 //! On email the bot holds no dialog: it answers once if it is sure, and otherwise hands over silently.
 
-use holdfast_base::text::courtesy::is_goodbye_to;
-use holdfast_base::text::cues::is_thanks;
 use holdfast_base::types::Role;
 use holdfast_config::center::flow::answers::SOLVED;
 use holdfast_conversation::session::email::SUBJECT;
@@ -10,6 +8,8 @@ use holdfast_conversation::session::lookup::Outcome;
 use holdfast_conversation::session::outbound::TranscriptEntry;
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::only_match;
+use holdfast_text::courtesy::is_goodbye_to;
+use holdfast_text::cues::is_thanks;
 
 use super::{Dialog, Reply, unavailable};
 use crate::outbound::Failure;

@@ -6,8 +6,6 @@ mod email;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use holdfast_base::text::courtesy::{is_courtesy, is_greeting};
-use holdfast_base::text::matching::{Match, contains_phrase, match_choice, search_key};
 use holdfast_base::types::Role;
 use holdfast_config::center::integrations::KnowledgeBot;
 use holdfast_config::center::{Center, Label};
@@ -19,6 +17,8 @@ use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::texts::{self, Texts};
 use holdfast_shard_api::api::outbound::Answer;
+use holdfast_text::courtesy::{is_courtesy, is_greeting};
+use holdfast_text::matching::{Match, contains_phrase, match_choice, search_key};
 
 use crate::outbound::knowledge::search::{Found, Library, Search, generate};
 use crate::outbound::model::{Feature, chat};

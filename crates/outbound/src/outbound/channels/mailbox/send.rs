@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
-use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_channels::{Fallback, OutgoingFile, PartBody, render};
 use holdfast_config::center::Center;
@@ -17,6 +16,7 @@ use holdfast_mail::{Thread, TokenKey};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
 use holdfast_shard_api::api::messaging::inbound::InboundKind;
+use holdfast_text::email::is_recipient;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 

@@ -10,13 +10,13 @@ use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::{StatusCode, Uri};
 use holdfast_base::limits::{Failures, URL_BYTES};
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::is_sign_in_name;
 use holdfast_config::center::{Agent, Center};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::config::accounts::security::AccountSecurity;
+use holdfast_text::normalize::fold;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! Choices, phrases and email addresses as people type them.
 
-use super::email::find_address;
-use super::matching::{Match, contains_phrase, match_choice, search_key};
+use crate::email::find_address;
+use crate::matching::{Match, contains_phrase, match_choice, search_key};
 
 fn chosen<'a>(answer: &str, choices: &[&'a str]) -> Option<&'a str> {
     match match_choice(answer, choices) {

@@ -1,9 +1,9 @@
-//! Finds many phrases in one pass, by the rules of [`super::matching::contains_phrase`].
+//! Finds many phrases in one pass, by the rules of [`crate::matching::contains_phrase`].
 
 use aho_corasick::AhoCorasick;
 
-use super::matching::{is_whole_phrase, search_key};
-use super::normalize::fold;
+use crate::matching::{is_whole_phrase, search_key};
+use crate::normalize::fold;
 
 /// Phrases, each with a number that names its group.
 #[derive(Clone, Debug, Default)]
@@ -60,7 +60,7 @@ impl Phrases {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::matching::contains_phrase;
+    use crate::matching::contains_phrase;
 
     #[test]
     fn it_finds_what_a_search_for_each_phrase_finds() {

@@ -5,7 +5,7 @@ use rlibphonenumber::{
     NumberLengthType, PHONE_NUMBER_UTIL, PhoneNumber, PhoneNumberFormat, PhoneNumberType, Region,
 };
 
-use super::number;
+use crate::number;
 
 /// The minimum number of digits for reading a number without a plus sign as international. A shorter number
 /// that is not valid nationally probably lacks an area code instead.

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use super::matching::{is_unspaced, search_key};
+use crate::matching::{is_unspaced, search_key};
 
 /// A longer message is not searched.
 const BYTES_MAX: usize = 400;
@@ -100,7 +100,7 @@ pub fn promises_later_reply(text: &str) -> bool {
 
 /// Whether a flow's text says that staff will contact the customer, as in "We will call you."
 pub fn promises_contact(text: &str) -> bool {
-    !super::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded(text))
+    !crate::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded(text))
 }
 
 /// Whether a customer's goodbye expresses satisfaction, unlike "OK", "Bye" or "No, thanks".

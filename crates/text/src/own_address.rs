@@ -3,10 +3,10 @@
 
 use std::sync::LazyLock;
 
-use super::courtesy::{Vocabulary, consists_of, vocabulary};
-use super::cues::{contains_any, keys};
-use super::email::{find_address, is_typo_of};
-use super::matching::{COURTESIES, search_key};
+use crate::courtesy::{Vocabulary, consists_of, vocabulary};
+use crate::cues::{contains_any, keys};
+use crate::email::{find_address, is_typo_of};
+use crate::matching::{COURTESIES, search_key};
 
 /// A longer message is not searched.
 const BYTES_MAX: usize = 400;

@@ -3,8 +3,9 @@
 
 use std::borrow::Cow;
 
-use holdfast_tokens::{Kind, Tokens};
 use icu_normalizer::{ComposingNormalizer, ComposingNormalizerBorrowed};
+
+use crate::tokens::{Kind, Tokens};
 
 const NFC: ComposingNormalizerBorrowed<'static> = ComposingNormalizer::new_nfc();
 const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizer::new_nfkc();

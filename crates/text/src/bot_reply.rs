@@ -4,8 +4,8 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use super::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
-use super::cues::{any_of, is_promise, padded};
+use crate::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
+use crate::cues::{any_of, is_promise, padded};
 
 /// Apologies, admissions, requests for input, text menus, introductions and referrals to staff.
 const EVASIONS: &str = "sorry,apologies,apologize,afraid,unfortunately,oops,hmm,understand,understood,not sure,\

@@ -2,9 +2,8 @@
 
 use std::sync::LazyLock;
 
-use holdfast_tokens::salutation::{SIGN_OFFS, is_name, opens_salutation};
-
-use super::courtesy::{Vocabulary, consists_of, has_question_mark, is_courtesy, is_greeting, vocabulary};
+use crate::courtesy::{Vocabulary, consists_of, has_question_mark, is_courtesy, is_greeting, vocabulary};
+use crate::tokens::salutation::{SIGN_OFFS, is_name, opens_salutation};
 
 /// Lines of a sign-off with the name, company and contact details below it.
 const SIGN_OFF_LINES: usize = 10;

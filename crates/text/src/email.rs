@@ -2,8 +2,8 @@
 
 use icu_normalizer::ComposingNormalizerBorrowed;
 
-use super::matching::is_unspaced;
-use super::normalize::is_invisible;
+use crate::matching::is_unspaced;
+use crate::normalize::is_invisible;
 
 const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::new_nfkc();
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use super::matching::{COURTESIES, is_unspaced, search_key};
+use crate::matching::{COURTESIES, is_unspaced, search_key};
 
 /// A longer message is assumed to contain more than a courtesy.
 const BYTES_MAX: usize = 200;

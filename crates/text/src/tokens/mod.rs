@@ -1,7 +1,5 @@
 //! The tokenizer of the full-text index and of the contact search. Changing its output requires a new index
 //! format, and new prefix rows for all contacts.
-//!
-//! It has no workspace dependencies.
 
 mod fold;
 pub mod salutation;

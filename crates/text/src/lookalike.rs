@@ -1,7 +1,7 @@
 //! Detects characters that resemble ASCII ones, which word processors, phones and chat apps insert. Reports
 //! the character and its replacement, and never changes the text.
 
-use super::normalize::is_invisible;
+use crate::normalize::is_invisible;
 
 /// A character that resembles another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
-use super::matching::{is_unspaced, search_key};
+use crate::matching::{is_unspaced, search_key};
 
 /// Words that name no subject: those of vague openers and confirmations, and function words.
 const FILLERS: &str = "a an the i m d s ve we me my our you your it its this that there is are am was be do does \
