@@ -1,6 +1,6 @@
 //! Runs each target on mutations of its own seeds and corpus. `HOLDFAST_MUTATIONS` sets their number.
 
-use holdfast_channels::signature::hex;
+use holdfast_channel_adapters::signature::hex;
 use holdfast_spreadsheet::{Kind, Options};
 
 use super::{folder, readers, rows, seeded_rng};

@@ -1,7 +1,7 @@
 //! An account at an SMS center, as a channel adapter. It has no webhooks and no HTTP jobs: messages travel over
 //! a [`Bind`](crate::Bind).
 
-use holdfast_channels::{
+use holdfast_channel_adapters::{
     Capabilities, ChannelAdapter, Context, ConversationInfo, InboundBatch, InvalidSignature, Job, Provider,
     RawRequest, Response, Setup, Step, Unit,
 };

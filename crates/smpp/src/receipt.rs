@@ -1,6 +1,6 @@
 //! Delivery receipts, which state their content in TLVs, in the text of SMPP 3.4 appendix B, or in both.
 
-use holdfast_channels::{
+use holdfast_channel_adapters::{
     Address, ErrorClass, Ignored, InboundEvent, InboundKind, Profile, Reason, Receipt, ReceiptStatus,
     ReceiptTarget,
 };

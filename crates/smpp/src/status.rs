@@ -1,6 +1,6 @@
 //! Classifies the `command_status` of a response.
 
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 
 pub(crate) const OK: u32 = 0x00;
 pub(crate) const INVALID_COMMAND: u32 = 0x03;

@@ -1,6 +1,6 @@
 //! Encodes text as the segments of a message, and decodes it by its data coding.
 
-use holdfast_channels::sms::{self, Encoding};
+use holdfast_channel_adapters::sms::{self, Encoding};
 
 const DEFAULT_ALPHABET: u8 = 0x00;
 const UCS2: u8 = 0x08;

@@ -3,10 +3,11 @@
 use aws_lc_rs::cipher::{AES_256, EncryptingKey, EncryptionContext, UnboundCipherKey};
 use aws_lc_rs::digest::{SHA1_FOR_LEGACY_USE_ONLY, digest};
 use base64::prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD, Engine as _};
-use holdfast_channels::messenger::{Messenger, Network};
-use holdfast_channels::signature::{hex, hmac_sha1, hmac_sha256};
-use holdfast_channels::{ChannelAdapter, Context, RawRequest, Secret, Time};
-use holdfast_channels::{apple, open, telegram, twilio, wechat, whatsapp, x};
+use holdfast_channel_adapters::messenger::{Messenger, Network};
+use holdfast_channel_adapters::signature::{hex, hmac_sha1, hmac_sha256};
+use holdfast_channel_adapters::{
+    ChannelAdapter, Context, RawRequest, Secret, Time, apple, open, telegram, twilio, wechat, whatsapp, x,
+};
 
 const NOW: u64 = 1_700_000_000;
 const URL: &str = "https://example.com/main";

@@ -1,8 +1,8 @@
 //! What messaging providers send: webhooks, responses to our requests, SMPP PDUs and email.
 
-use holdfast_channels::push::{fcm, web};
-use holdfast_channels::render::payload;
-use holdfast_channels::{
+use holdfast_channel_adapters::push::{fcm, web};
+use holdfast_channel_adapters::render::payload;
+use holdfast_channel_adapters::{
     Address, ConversationInfo, Delivery, Forward, InboundKind, Job, MediaRef, Part, PartBody, RawRequest,
     Response,
 };

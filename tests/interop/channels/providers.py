@@ -1,6 +1,6 @@
 """Checks the open, Twilio, Apple, WeChat and X adapters against other people's SDKs, in both directions.
 
-The keys are those of crates/channels/tests/adapters/providers. No request is sent.
+The keys are those of crates/channel-adapters/tests/adapters/providers. No request is sent.
 """
 # pip: twilio wechatpy cryptography oauthlib pyjwt standardwebhooks
 # npm: sms-segments-calculator

@@ -31,7 +31,7 @@ for name in "$@"; do
 done
 
 if [ -z "${HOLDFAST_ADAPTER_TESTS:-}" ] && grep -q HOLDFAST_ADAPTER_TESTS /dev/null "${checks[@]}"; then
-  HOLDFAST_ADAPTER_TESTS=$(cargo test -p holdfast-channels --test adapters --no-run --message-format json |
+  HOLDFAST_ADAPTER_TESTS=$(cargo test -p holdfast-channel-adapters --test adapters --no-run --message-format json |
     sed -n 's/.*"executable":"\([^"]*\)".*/\1/p')
   export HOLDFAST_ADAPTER_TESTS
 fi

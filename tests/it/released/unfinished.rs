@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use axum::http::StatusCode;
-use holdfast_channels::signature::{hex, hmac_sha256};
+use holdfast_channel_adapters::signature::{hex, hmac_sha256};
 use holdfast_simulator::{Action, Kind, Simulator};
 use holdfast_store::store::monthly::{BUCKET, BUSY_AFTER};
 use parking_lot::Mutex;

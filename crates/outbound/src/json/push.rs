@@ -1,7 +1,7 @@
 //! The request bodies of push notifications and resume links.
 
-use holdfast_channels::push::web::Subscription;
-use holdfast_channels::push::{self, Invalid, apns};
+use holdfast_channel_adapters::push::web::Subscription;
+use holdfast_channel_adapters::push::{self, Invalid, apns};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

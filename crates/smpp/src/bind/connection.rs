@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use holdfast_channels::Reason;
+use holdfast_channel_adapters::Reason;
 use rusmpp::{CommandId, Pdu};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::time::{Instant, MissedTickBehavior, interval_at, timeout};

@@ -5,8 +5,9 @@ use std::io;
 use std::str::FromStr;
 
 use futures_util::{SinkExt as _, StreamExt as _};
-use holdfast_channels::{ErrorClass, Reason};
-use rusmpp::encode::{Length as _, owned::Encode as _};
+use holdfast_channel_adapters::{ErrorClass, Reason};
+use rusmpp::encode::Length as _;
+use rusmpp::encode::owned::Encode as _;
 use rusmpp::pdus::SubmitSm;
 use rusmpp::types::OctetString;
 use rusmpp::{CommandId, Pdu};

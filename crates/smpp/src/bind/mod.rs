@@ -8,7 +8,7 @@ mod lanes;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_channels::{ErrorClass, Reason, Secret};
+use holdfast_channel_adapters::{ErrorClass, Reason, Secret};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch};
 use tokio::time::{Instant, timeout};
 use tokio_rustls::rustls::ClientConfig;

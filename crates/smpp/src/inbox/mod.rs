@@ -14,7 +14,7 @@ mod sets;
 
 use std::collections::BTreeSet;
 
-use holdfast_channels::{Address, Ignored, InboundEvent, Profile, Time};
+use holdfast_channel_adapters::{Address, Ignored, InboundEvent, Profile, Time};
 
 use self::rows::{HOUR, Key, MARKER, PART, Part, Prefix};
 use self::sets::Set;

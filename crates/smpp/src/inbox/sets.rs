@@ -1,6 +1,6 @@
 //! Groups stored parts into messages, and decodes a message.
 
-use holdfast_channels::{InboundKind, InboundMessage};
+use holdfast_channel_adapters::{InboundKind, InboundMessage};
 
 use super::rows::Part;
 use crate::{Alphabet, Piece, text};

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::{SinkExt as _, StreamExt as _};
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_smpp::{Bind, Concatenation, Content, Incoming, Listener, Settings, Timing, Unavailable};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{mpsc, oneshot};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::{Mutex, MutexGuard};
 
-use holdfast_channels::{InboundEvent, InboundKind, ReceiptStatus, ReceiptTarget, Time, sms};
+use holdfast_channel_adapters::{InboundEvent, InboundKind, ReceiptStatus, ReceiptTarget, Time, sms};
 use holdfast_smpp::{
     Account, Change, Concatenation, Content, Host, Inbox, Incoming, Piece, RawReceipt, ReceiptIds, StoredRow,
     Unavailable,

@@ -1,6 +1,6 @@
 /**
  * Predicts the text that replaces content which a channel cannot display. The server decides
- * (`crates/channels/src/render`), and also considers the lengths of labels. Pure.
+ * (`crates/channel-adapters/src/render`), and also considers the lengths of labels. Pure.
  */
 
 import type { ChannelCapabilities, ChannelChoiceLimits, Content, ContentItem } from "../../api/index.ts";

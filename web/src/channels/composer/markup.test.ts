@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import examples from "../../../../crates/channels/tests/adapters/markdown.json" with { type: "json" };
+import examples from "../../../../crates/channel-adapters/tests/adapters/markdown.json" with { type: "json" };
 import { loadMarkdown } from "../../conversation/index.ts";
 import { textOnChannel } from "./markup.ts";
 

@@ -1,4 +1,4 @@
-/** Counts the segments of an SMS as the server sends it (`crates/channels/src/sms`). Pure. */
+/** Counts the segments of an SMS as the server sends it (`crates/channel-adapters/src/sms`). Pure. */
 
 /** The default alphabet of 3GPP TS 23.038, and its extension, whose characters take two septets. */
 const BASIC = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/;

@@ -210,7 +210,7 @@ function replacementOf(token: MarkedToken, markup: Markup, isBold: boolean): str
   }
 }
 
-/** The text as a channel receives it. The server decides (`crates/channels/src/render/markdown.rs`). */
+/** The text as a channel receives it. The server decides (`crates/channel-adapters/src/render/markdown.rs`). */
 export function toMarkup(text: string, markup: Markup): string {
   const source = parse(text) && protect(text);
   return source ? restore(rewrite(source, lex(source), markup, false)) : text;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _};
-use holdfast_channels::{Address, Context, InboundEvent, RawRequest, Response};
+use holdfast_channel_adapters::{Address, Context, InboundEvent, RawRequest, Response};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
 use holdfast_store::metrics;
@@ -84,7 +84,7 @@ impl Post<'_> {
 
     async fn store_thread(&self, thread: Thread) -> Result<(), Problem> {
         for event in thread.events {
-            let is_unsend = matches!(event.kind, holdfast_channels::InboundKind::Delete { .. });
+            let is_unsend = matches!(event.kind, holdfast_channel_adapters::InboundKind::Delete { .. });
             let session = self.channels.receive(&thread.account, event).await.map_err(|_| Code::Unknown)?;
             if let Some(session) = session.filter(|_| is_unsend) {
                 Box::pin(remove_unsent_copies(self.state, session)).await.map_err(|_| Code::Unknown)?;

@@ -9,7 +9,7 @@ use axum::body::Body;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::REPEAT_AFTER;
-use holdfast_channels::{BodyError, RawRequest};
+use holdfast_channel_adapters::{BodyError, RawRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::setup::PROBE_BODY;
 use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};

@@ -1,6 +1,6 @@
 //! The response that describes a conversation's channel to staff.
 
-use holdfast_channels::{Capabilities, CardLimits, ChoiceLimits, FileRule, Unit};
+use holdfast_channel_adapters::{Capabilities, CardLimits, ChoiceLimits, FileRule, Unit};
 use serde::Serialize;
 use utoipa::ToSchema;
 

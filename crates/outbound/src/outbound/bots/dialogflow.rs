@@ -1,8 +1,8 @@
 //! Dialogflow CX `detectIntent`. The service account signs its own token, so no token endpoint is called.
 
 use holdfast_base::types::Time;
-use holdfast_channels::push::Invalid;
-use holdfast_channels::push::google::Signer;
+use holdfast_channel_adapters::push::Invalid;
+use holdfast_channel_adapters::push::google::Signer;
 use holdfast_config::center::integrations::Dialogflow;
 use holdfast_conversation::session::input::BotAct;
 use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};

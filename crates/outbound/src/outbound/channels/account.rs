@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use holdfast_channels::{AddressRate, ChannelAdapter, Provider, Secret};
+use holdfast_channel_adapters::{AddressRate, ChannelAdapter, Provider, Secret};
 use holdfast_config::center::messaging::Channel;
 use parking_lot::Mutex;
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Channel;
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;

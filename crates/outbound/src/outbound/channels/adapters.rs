@@ -1,8 +1,9 @@
 //! Builds the adapter of a `[channel.NAME]` table.
 
-use holdfast_channels::messenger::{Messenger, Network};
-use holdfast_channels::{Address, ChannelAdapter, Scheme, Secret};
-use holdfast_channels::{apple, open, telegram, twilio, wechat, whatsapp, x};
+use holdfast_channel_adapters::messenger::{Messenger, Network};
+use holdfast_channel_adapters::{
+    Address, ChannelAdapter, Scheme, Secret, apple, open, telegram, twilio, wechat, whatsapp, x,
+};
 use holdfast_config::center;
 use holdfast_config::center::messaging::{self as config, Channel, ChannelKind, MetaApp, Provider};
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::{MessageId, Time};
-use holdfast_channels::{Job, MediaKind};
+use holdfast_channel_adapters::{Job, MediaKind};
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
 use holdfast_conversation::session::input::{Act, ActRequest};
@@ -162,16 +162,16 @@ impl Channels {
 }
 
 /// The form in which a conversation stores a provider's file.
-pub(super) fn stored_media(media: holdfast_channels::MediaRef) -> MediaRef {
+pub(super) fn stored_media(media: holdfast_channel_adapters::MediaRef) -> MediaRef {
     let kind = serde_json::to_value(media.kind).ok().and_then(|kind| Some(kind.as_str()?.to_owned()));
     let details: BTreeMap<_, _> = kind.map(|kind| (KIND_DETAIL.to_owned(), kind)).into_iter().collect();
     MediaRef { location: media.locator, details, name: media.name, mime: media.mime, bytes: media.size }
 }
 
-fn provider_media(media: &MediaRef) -> holdfast_channels::MediaRef {
+fn provider_media(media: &MediaRef) -> holdfast_channel_adapters::MediaRef {
     let kind =
         media.details.get(KIND_DETAIL).and_then(|kind| serde_json::from_value(kind.as_str().into()).ok());
-    holdfast_channels::MediaRef {
+    holdfast_channel_adapters::MediaRef {
         locator: media.location.clone(),
         kind: kind.unwrap_or(MediaKind::File),
         name: media.name.clone(),

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_channels::{CheckReport, ErrorClass, Finding, Job, Outcome};
+use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Job, Outcome};
 
 use super::{Account, Channels, is_expiring};
 

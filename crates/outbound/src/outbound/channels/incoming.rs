@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Weak;
 
 use holdfast_base::types::{Seq, SessionId, Time};
-use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
+use holdfast_channel_adapters::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
 use holdfast_conversation::session::content::Answer;
 use holdfast_conversation::session::event::ReceiptStatus;
 use holdfast_mail::credentials;
@@ -34,16 +34,19 @@ impl Channels {
     pub async fn receive(
         &self,
         account: &Account,
-        event: holdfast_channels::InboundEvent,
+        event: holdfast_channel_adapters::InboundEvent,
     ) -> Result<Option<SessionId>, RequestError> {
         let count =
             |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
         let mut event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
-        if let holdfast_channels::InboundKind::Receipt(holdfast_channels::Receipt {
-            correlation: id, ..
+        if let holdfast_channel_adapters::InboundKind::Receipt(holdfast_channel_adapters::Receipt {
+            correlation: id,
+            ..
         })
-        | holdfast_channels::InboundKind::Echo(holdfast_channels::Echo { correlation: id, .. }) =
-            &mut event.kind
+        | holdfast_channel_adapters::InboundKind::Echo(holdfast_channel_adapters::Echo {
+            correlation: id,
+            ..
+        }) = &mut event.kind
         {
             // An id from before a restore may name the seq of another message. The provider's id remains.
             let restored = self.router.journals().status().get().restored_at;
@@ -94,9 +97,9 @@ impl Channels {
     async fn resolve(
         &self,
         account: &Account,
-        event: holdfast_channels::InboundEvent,
-    ) -> Result<holdfast_channels::InboundEvent, RequestError> {
-        if !matches!(event.kind, holdfast_channels::InboundKind::Deferred { .. }) {
+        event: holdfast_channel_adapters::InboundEvent,
+    ) -> Result<holdfast_channel_adapters::InboundEvent, RequestError> {
+        if !matches!(event.kind, holdfast_channel_adapters::InboundKind::Deferred { .. }) {
             return Ok(event);
         }
         match self.run(account, &Job::Resolve(Box::new(event.clone()))).await {
@@ -113,10 +116,10 @@ impl Channels {
 
 /// Whether the event is a receipt or an echo of a message that Holdfast sent.
 #[must_use]
-pub fn has_our_correlation(event: &holdfast_channels::InboundEvent) -> bool {
+pub fn has_our_correlation(event: &holdfast_channel_adapters::InboundEvent) -> bool {
     let id = match &event.kind {
-        holdfast_channels::InboundKind::Receipt(receipt) => receipt.correlation.as_deref(),
-        holdfast_channels::InboundKind::Echo(echo) => echo.correlation.as_deref(),
+        holdfast_channel_adapters::InboundKind::Receipt(receipt) => receipt.correlation.as_deref(),
+        holdfast_channel_adapters::InboundKind::Echo(echo) => echo.correlation.as_deref(),
         _ => None,
     };
     id.and_then(correlation).is_some()
@@ -152,10 +155,10 @@ fn without_credentials(mut event: InboundEvent) -> InboundEvent {
 }
 
 /// The error that a receipt reports.
-fn failure(event: &holdfast_channels::InboundEvent) -> Option<holdfast_channels::Reason> {
+fn failure(event: &holdfast_channel_adapters::InboundEvent) -> Option<holdfast_channel_adapters::Reason> {
     match &event.kind {
-        holdfast_channels::InboundKind::Receipt(holdfast_channels::Receipt {
-            status: holdfast_channels::ReceiptStatus::Failed(reason),
+        holdfast_channel_adapters::InboundKind::Receipt(holdfast_channel_adapters::Receipt {
+            status: holdfast_channel_adapters::ReceiptStatus::Failed(reason),
             ..
         }) => Some(reason.clone()),
         _ => None,
@@ -163,9 +166,9 @@ fn failure(event: &holdfast_channels::InboundEvent) -> Option<holdfast_channels:
 }
 
 /// `None` for an event that is only counted.
-pub(super) fn convert(event: holdfast_channels::InboundEvent) -> Option<InboundEvent> {
+pub(super) fn convert(event: holdfast_channel_adapters::InboundEvent) -> Option<InboundEvent> {
     let addresses = event.addresses.iter().map(|address| address.value.clone()).collect();
-    let holdfast_channels::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
+    let holdfast_channel_adapters::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
     Some(InboundEvent {
         addresses,
         provider_id,
@@ -181,11 +184,14 @@ pub(super) fn convert(event: holdfast_channels::InboundEvent) -> Option<InboundE
     })
 }
 
-fn convert_kind(kind: holdfast_channels::InboundKind) -> Option<InboundKind> {
-    use holdfast_channels::InboundKind as Reported;
+fn convert_kind(kind: holdfast_channel_adapters::InboundKind) -> Option<InboundKind> {
+    use holdfast_channel_adapters::InboundKind as Reported;
     Some(match kind {
-        Reported::Message(holdfast_channels::InboundMessage {
-            text, files, answer: Some(chosen), ..
+        Reported::Message(holdfast_channel_adapters::InboundMessage {
+            text,
+            files,
+            answer: Some(chosen),
+            ..
         }) if files.is_empty() => InboundKind::Choice { text, answer: answer(chosen) },
         Reported::Message(content) => InboundKind::Message(message(content)),
         Reported::Echo(echo) => InboundKind::Echo {
@@ -210,12 +216,12 @@ fn convert_kind(kind: holdfast_channels::InboundKind) -> Option<InboundKind> {
     })
 }
 
-fn message(message: holdfast_channels::InboundMessage) -> InboundMessage {
+fn message(message: holdfast_channel_adapters::InboundMessage) -> InboundMessage {
     let files = message.files.into_iter().map(attachments::stored_media).collect();
     InboundMessage { text: message.text, files, reply_to: message.reply_to, envelope: None }
 }
 
-fn answer(answer: holdfast_channels::Answer) -> Answer {
+fn answer(answer: holdfast_channel_adapters::Answer) -> Answer {
     let picked = answer.picked.into_iter().map(|pick| match pick {
         Pick::Id(id) => id,
         Pick::Position(position) => format!("#{position}"),
@@ -223,16 +229,16 @@ fn answer(answer: holdfast_channels::Answer) -> Answer {
     Answer { to: Seq(answer.question), picked: picked.collect(), values: answer.values }
 }
 
-fn receipt(receipt: holdfast_channels::Receipt) -> InboundReceipt {
+fn receipt(receipt: holdfast_channel_adapters::Receipt) -> InboundReceipt {
     let (target, watermark) = match receipt.target {
         ReceiptTarget::Message(id) => (Some(id).filter(|id| !id.is_empty()), None),
         ReceiptTarget::Watermark(until) => (None, Some(Time(until.0))),
     };
     let (status, failure) = match receipt.status {
-        holdfast_channels::ReceiptStatus::Sent => (ReceiptStatus::Sent, None),
-        holdfast_channels::ReceiptStatus::Delivered => (ReceiptStatus::Delivered, None),
-        holdfast_channels::ReceiptStatus::Read => (ReceiptStatus::Read, None),
-        holdfast_channels::ReceiptStatus::Failed(reason) => (ReceiptStatus::Failed, Some(reason)),
+        holdfast_channel_adapters::ReceiptStatus::Sent => (ReceiptStatus::Sent, None),
+        holdfast_channel_adapters::ReceiptStatus::Delivered => (ReceiptStatus::Delivered, None),
+        holdfast_channel_adapters::ReceiptStatus::Read => (ReceiptStatus::Read, None),
+        holdfast_channel_adapters::ReceiptStatus::Failed(reason) => (ReceiptStatus::Failed, Some(reason)),
     };
     InboundReceipt {
         status,

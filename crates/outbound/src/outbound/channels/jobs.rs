@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use futures_util::stream::{self, StreamExt as _};
-use holdfast_channels::{Context, Download, ErrorClass, Job, Outcome, Reason, Response, Secret, Step, Time};
+use holdfast_channel_adapters::{
+    Context, Download, ErrorClass, Job, Outcome, Reason, Response, Secret, Step, Time,
+};
 use holdfast_config::center::messaging::ChannelKind;
 use reqwest::Url;
 use reqwest::header::{CONTENT_TYPE, LOCATION};
@@ -196,7 +198,7 @@ impl Channels {
                 let next = url.join(location).map_err(|_| Forbidden::Invalid)?;
                 // Any of the adapter's headers may be a credential.
                 if next.origin() != url.origin() {
-                    request = holdfast_channels::Request::get(next.as_str());
+                    request = holdfast_channel_adapters::Request::get(next.as_str());
                 }
                 url = next;
                 continue;

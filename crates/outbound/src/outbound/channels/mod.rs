@@ -34,25 +34,23 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
-use holdfast_channels::Capabilities;
-use parking_lot::Mutex;
-use tokio::sync::Semaphore;
-
-pub use self::account::Account;
-use self::activity::ActivityLog;
-pub use self::activity::{Activity, Topic, is_expiring, is_test_phrase};
-pub use self::activity::{Fault, LatestActivity};
-pub(super) use self::attachments::spawn_download;
-pub use self::attachments::{FileHost, ImportError, IncomingFile};
-pub use self::incoming::has_our_correlation;
-pub use self::jobs::JobError;
-pub use self::mailbox::Unread;
+use holdfast_channel_adapters::Capabilities;
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::Actor;
 use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::rows::Rows;
+use parking_lot::Mutex;
+use tokio::sync::Semaphore;
 
+pub use self::account::Account;
+use self::activity::ActivityLog;
+pub use self::activity::{Activity, Fault, LatestActivity, Topic, is_expiring, is_test_phrase};
+pub(super) use self::attachments::spawn_download;
+pub use self::attachments::{FileHost, ImportError, IncomingFile};
+pub use self::incoming::has_our_correlation;
+pub use self::jobs::JobError;
+pub use self::mailbox::Unread;
 use crate::files::Files;
 
 /// The channels of a node.

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_base::limits::CHANNEL_FILE_LINK;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
-use holdfast_channels::render::markdown;
-use holdfast_channels::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
+use holdfast_channel_adapters::render::markdown;
+use holdfast_channel_adapters::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
 use holdfast_config::center::messaging::Header;
 use holdfast_conversation::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
 use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, Notice};
@@ -140,12 +140,12 @@ pub(super) fn conversation_info(
 ) -> ConversationInfo {
     ConversationInfo {
         last_inbound_id: provider_id.map(str::to_owned),
-        last_inbound_at: at.map(|at| holdfast_channels::Time(at.0)),
+        last_inbound_at: at.map(|at| holdfast_channel_adapters::Time(at.0)),
         device: facts.get(DEVICE_FACT).cloned(),
     }
 }
 
-fn approved(account: &Account, sent: &Template) -> holdfast_channels::Template {
+fn approved(account: &Account, sent: &Template) -> holdfast_channel_adapters::Template {
     let configured = account.config.templates.get(&sent.key);
     let header = configured.and_then(|template| {
         let kind = match template.header? {
@@ -155,7 +155,7 @@ fn approved(account: &Account, sent: &Template) -> holdfast_channels::Template {
         };
         Some((kind.to_owned(), template.header_url.clone()?))
     });
-    holdfast_channels::Template {
+    holdfast_channel_adapters::Template {
         name: sent.name.clone(),
         language: sent.language.clone(),
         values: sent.values.clone(),
@@ -164,7 +164,7 @@ fn approved(account: &Account, sent: &Template) -> holdfast_channels::Template {
     }
 }
 
-pub(super) fn content(content: &Content) -> holdfast_channels::Content {
+pub(super) fn content(content: &Content) -> holdfast_channel_adapters::Content {
     let kind = match content.kind {
         Kind::QuickReplies => ContentKind::QuickReplies,
         Kind::List => ContentKind::List,
@@ -175,10 +175,15 @@ pub(super) fn content(content: &Content) -> holdfast_channels::Content {
         Kind::Media => ContentKind::Media,
     };
     let items = content.items.iter().cloned().map(item).collect();
-    holdfast_channels::Content { kind, button: content.button.clone(), multiple: content.multiple, items }
+    holdfast_channel_adapters::Content {
+        kind,
+        button: content.button.clone(),
+        multiple: content.multiple,
+        items,
+    }
 }
 
-fn item(item: Item) -> holdfast_channels::Item {
+fn item(item: Item) -> holdfast_channel_adapters::Item {
     let Item {
         id,
         title,
@@ -195,19 +200,19 @@ fn item(item: Item) -> holdfast_channels::Item {
         actions,
     } = item;
     let input = input.map(|input| match input {
-        FieldInput::Text => holdfast_channels::FieldInput::Text,
-        FieldInput::Email => holdfast_channels::FieldInput::Email,
-        FieldInput::Phone => holdfast_channels::FieldInput::Phone,
-        FieldInput::Number => holdfast_channels::FieldInput::Number,
-        FieldInput::Date => holdfast_channels::FieldInput::Date,
-        FieldInput::Choice => holdfast_channels::FieldInput::Choice,
+        FieldInput::Text => holdfast_channel_adapters::FieldInput::Text,
+        FieldInput::Email => holdfast_channel_adapters::FieldInput::Email,
+        FieldInput::Phone => holdfast_channel_adapters::FieldInput::Phone,
+        FieldInput::Number => holdfast_channel_adapters::FieldInput::Number,
+        FieldInput::Date => holdfast_channel_adapters::FieldInput::Date,
+        FieldInput::Choice => holdfast_channel_adapters::FieldInput::Choice,
     });
     let actions = actions
         .into_iter()
-        .map(|it| holdfast_channels::Action { id: it.id, title: it.title, url: it.url })
+        .map(|it| holdfast_channel_adapters::Action { id: it.id, title: it.title, url: it.url })
         .collect();
-    let at = at.map(|at| holdfast_channels::Time(at.0));
-    holdfast_channels::Item {
+    let at = at.map(|at| holdfast_channel_adapters::Time(at.0));
+    holdfast_channel_adapters::Item {
         id,
         title,
         text,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 
 use holdfast_base::types::SessionId;
-use holdfast_channels::{EntryPoint, InboundEvent, Job, Outcome};
+use holdfast_channel_adapters::{EntryPoint, InboundEvent, Job, Outcome};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use holdfast_channels::{Job, Outcome, Secret};
+use holdfast_channel_adapters::{Job, Outcome, Secret};
 use holdfast_config::center::messaging::{Channel, Provider};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};

@@ -1,6 +1,6 @@
 //! The channel kind of the delivery port: one attempt at one part of a message, and typing indicators.
 
-use holdfast_channels::{Delivery, ErrorClass, Job, PartBody, render, sms};
+use holdfast_channel_adapters::{Delivery, ErrorClass, Job, PartBody, render, sms};
 use holdfast_conversation::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
@@ -35,7 +35,7 @@ impl Channels {
             None => self.run(&account, &Job::Send(Box::new(delivery))).await,
         };
         let error = match result {
-            Ok(holdfast_channels::Outcome::Sent { provider_id, await_receipt }) => {
+            Ok(holdfast_channel_adapters::Outcome::Sent { provider_id, await_receipt }) => {
                 self.activity.note(&account.name, Topic::Sent);
                 if account.config.is_paid() {
                     metrics::messaging().billable.with_label_values(&[account.name.as_str()]).inc_by(billed);
@@ -56,7 +56,7 @@ impl Channels {
         &self,
         account: &Account,
         address: Option<&str>,
-        reason: &holdfast_channels::Reason,
+        reason: &holdfast_channel_adapters::Reason,
         source: ErrorSource,
     ) {
         self.activity.note_error(&account.name, reason, source);
@@ -95,7 +95,7 @@ impl Channels {
             to: adapters::address(account.config.kind(), &message.address),
             part,
             correlation: status.unique_id(&message.correlation_id(), status.restored_at.unwrap_or_default()),
-            written_at: holdfast_channels::Time(message.event.at.0),
+            written_at: holdfast_channel_adapters::Time(message.event.at.0),
             human: message.by_agent,
             conversation,
         };
@@ -126,7 +126,7 @@ fn billed(account: &Account, body: &PartBody) -> u64 {
 
 /// What an error means for its message, whether a response or a receipt reported it.
 pub(super) fn outcome(error: JobError, is_template: bool) -> Outcome {
-    let holdfast_channels::Reason { class, code, retry_after, is_ambiguous, .. } = error.reason;
+    let holdfast_channel_adapters::Reason { class, code, retry_after, is_ambiguous, .. } = error.reason;
     let is_template_error = is_template && class == ErrorClass::ContentRejected;
     let reason = if is_template_error { DeliveryReason::Template } else { delivery_reason(class) };
     let cause = Cause { reason, code };

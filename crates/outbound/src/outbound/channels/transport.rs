@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt as _};
-use holdfast_channels::{Body, ErrorClass, FileBody, FileCipher, Reason, Request, Response};
+use holdfast_channel_adapters::{Body, ErrorClass, FileBody, FileCipher, Reason, Request, Response};
 use http_body::{Frame, SizeHint};
 use parking_lot::Mutex;
 use reqwest::header::{CONTENT_LENGTH, HeaderMap, HeaderName, HeaderValue};

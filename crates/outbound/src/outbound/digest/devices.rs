@@ -1,7 +1,7 @@
 //! Sends a digest to an agent's devices, as push notifications that name neither a customer nor a queue.
 
 use holdfast_base::types::{AgentId, SessionId};
-use holdfast_channels::push::{self, Notification};
+use holdfast_channel_adapters::push::{self, Notification};
 use holdfast_config::center::Center;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::messaging::delivery::Outcome;

@@ -1,7 +1,7 @@
 //! The SMTP side of an email channel: its login, and one attempt to send a reply.
 
 use holdfast_base::types::{Seq, SessionId, Time};
-use holdfast_channels::{ErrorClass, OutgoingFile, Reason};
+use holdfast_channel_adapters::{ErrorClass, OutgoingFile, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
 use holdfast_conversation::session::content::Rich;

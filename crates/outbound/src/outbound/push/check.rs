@@ -1,7 +1,7 @@
 //! Tests the credentials of a push service without notifying any device.
 
-use holdfast_channels::push::web::VapidKey;
-use holdfast_channels::push::{self, Invalid, Notification, apns, custom, fcm};
+use holdfast_channel_adapters::push::web::VapidKey;
+use holdfast_channel_adapters::push::{self, Invalid, Notification, apns, custom, fcm};
 use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, Push};
 
 use super::exchange::{self, Response};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use holdfast_channels::push::Credential;
+use holdfast_channel_adapters::push::Credential;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
 use tokio::sync::Mutex;
 

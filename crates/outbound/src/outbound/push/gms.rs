@@ -1,6 +1,6 @@
 //! `payload = true`: posts each chat event to a custom gateway, as the GMS chat API would show it.
 
-use holdfast_channels::push::custom;
+use holdfast_channel_adapters::push::custom;
 use holdfast_config::center::messaging::CustomPush;
 use holdfast_conversation::session::Phase;
 use holdfast_conversation::session::event::DeliveryReason;

@@ -1,4 +1,4 @@
-//! One attempt to send a push notification. `holdfast_channels::push` builds the requests and classifies the
+//! One attempt to send a push notification. `holdfast_channel_adapters::push` builds the requests and classifies the
 //! responses.
 
 mod check;
@@ -12,15 +12,15 @@ pub(super) mod unread;
 use std::time::Duration;
 
 use holdfast_base::types::PartyId;
-use holdfast_channels::push::{self, web::VapidKey};
-
-pub(super) use self::check::check;
-pub(super) use self::credentials::Credentials;
+use holdfast_channel_adapters::push::web::VapidKey;
+use holdfast_channel_adapters::push::{self};
 use holdfast_config::center::messaging::{Push, PushContent};
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
 
+pub(super) use self::check::check;
+pub(super) use self::credentials::Credentials;
 use super::Shared;
 use super::link::Link;
 

@@ -1,8 +1,8 @@
 //! The steps of a notification through each push service.
 
 use holdfast_base::types::Seq;
-use holdfast_channels::push::web::{Subscription, VapidKey};
-use holdfast_channels::push::{self, Credential, Invalid, apns, custom, fcm, web};
+use holdfast_channel_adapters::push::web::{Subscription, VapidKey};
+use holdfast_channel_adapters::push::{self, Credential, Invalid, apns, custom, fcm, web};
 use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, WebPush};
 use holdfast_conversation::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::Outcome;

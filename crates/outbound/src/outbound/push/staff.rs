@@ -1,8 +1,8 @@
 //! Web Push to the devices of staff. Its key is derived from the cluster's secret, so it needs no
 //! `[push.web]`.
 
-use holdfast_channels::push::web::{self, Subscription, VapidKey};
-use holdfast_channels::push::{self, Notification};
+use holdfast_channel_adapters::push::web::{self, Subscription, VapidKey};
+use holdfast_channel_adapters::push::{self, Notification};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::BROWSER_SERVICES;
 use holdfast_conversation::session::event::DeliveryReason;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::extract::Path;
-use holdfast_channels::{ErrorClass, Finding};
+use holdfast_channel_adapters::{ErrorClass, Finding};
 use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Outbound;

@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::http::StatusCode;
-use holdfast_channels::push::web::Subscription;
+use holdfast_channel_adapters::push::web::Subscription;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::push::staff::hosts;
 use holdfast_shard_api::config::accounts::preferences::{NotificationSettings, PushDevice, QuietTimes};

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use futures_util::future::join;
-use holdfast_channels::{CheckReport, ErrorClass, Finding, Reason};
+use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_mail::{AuthenticationResults, Dmarc, Email, Headers, TrustedServer};
 

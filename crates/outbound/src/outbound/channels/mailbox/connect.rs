@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use async_imap::error::Error;
 use async_imap::{Authenticator, Client, Session};
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use reqwest::Url;
 use rustls::pki_types::ServerName;

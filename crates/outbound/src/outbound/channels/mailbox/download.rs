@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
-use holdfast_channels::Reason;
+use holdfast_channel_adapters::Reason;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::MediaRef;

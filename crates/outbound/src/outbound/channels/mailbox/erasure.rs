@@ -2,7 +2,7 @@
 //! emails to read, because anyone can copy them.
 
 use holdfast_base::types::SessionId;
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::{Channel, Mailbox};
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email as keys;

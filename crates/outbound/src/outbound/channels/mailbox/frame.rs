@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channels::{ContentKind, Fallback, Outgoing, PartBody, render};
+use holdfast_channel_adapters::{ContentKind, Fallback, Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
 use holdfast_conversation::contact::ChannelAddress;
@@ -77,7 +77,7 @@ pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &Outgo
         }
         outgoing.text = template::to_plain(&shown.text, "") + &template::forward_to_plain(forwarded);
     }
-    let is_link = |it: &holdfast_channels::Content| {
+    let is_link = |it: &holdfast_channel_adapters::Content| {
         it.kind == ContentKind::Link && it.items.iter().all(|item| item.url.is_some() && item.text.is_none())
     };
     let links = shown.content.take_if(|it| is_link(it)).into_iter().flat_map(|it| it.items);

@@ -11,7 +11,7 @@ use async_imap::imap_proto::{
     AttributeValue, Capability, MailboxDatum, NameAttribute, Response, ResponseCode, Status,
 };
 use holdfast_base::types::Time;
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use jiff::Timestamp;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};

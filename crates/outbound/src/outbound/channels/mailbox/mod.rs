@@ -47,25 +47,24 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use futures_util::future::{join_all, pending};
-use holdfast_channels::{
+use holdfast_channel_adapters::{
     Capabilities, ChannelAdapter, Context, ConversationInfo, ErrorClass, FileRule, InboundBatch,
     InvalidSignature, Job, Provider, RawRequest, Reason, Response, Setup, Step, Unit,
 };
-use holdfast_mail::{Dmarc, Headers, TrustedServer};
-
-pub(super) use self::download::Downloads;
-use self::reader::Reader;
-pub use self::review::Unread;
-pub(super) use self::send::CcDeferrals;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::email::CONTENT_BYTES;
 use holdfast_conversation::session::event::CHANNEL_TEXT_BYTES;
+use holdfast_mail::{Dmarc, Headers, TrustedServer};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_store::runtime::oneshot;
 use tokio::sync::RwLock;
 
+pub(super) use self::download::Downloads;
+use self::reader::Reader;
+pub use self::review::Unread;
+pub(super) use self::send::CcDeferrals;
 use super::Channels;
 use crate::outbound::Shared;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channels::{Outgoing, PartBody, render};
+use holdfast_channel_adapters::{Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::{Actor, EventKind, Notice};

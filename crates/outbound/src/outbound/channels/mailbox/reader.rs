@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use holdfast_base::types::{MessageId, SessionId, Time};
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::event::{Actor, CHANNEL_FILES, Redirect};
 use holdfast_conversation::session::input::{Act, ActRequest};

@@ -2,7 +2,7 @@
 //! has deleted its emails from the mailbox.
 
 use holdfast_base::types::Time;
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 
 use super::imap::Connection;

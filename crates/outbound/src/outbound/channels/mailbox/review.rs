@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_channels::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::contact::{ChannelAddress, Identifier, IdentifierKind};
 use holdfast_conversation::session::email as keys;

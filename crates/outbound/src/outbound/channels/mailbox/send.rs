@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_channels::{Fallback, OutgoingFile, PartBody, render};
+use holdfast_channel_adapters::{Fallback, OutgoingFile, PartBody, render};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::contact::ChannelAddress;

@@ -1,7 +1,7 @@
 //! Lists the junk folder, and returns an email from there or from the review folder to the inbox. The id of
 //! such an email is `FOLDER-UIDVALIDITY-UID`.
 
-use holdfast_channels::Reason;
+use holdfast_channel_adapters::Reason;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_mail::{Email, HEADER_BYTES};
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::types::Time;
-use holdfast_channels::Reason;
+use holdfast_channel_adapters::Reason;
 use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::reading;

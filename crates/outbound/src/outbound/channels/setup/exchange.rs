@@ -2,7 +2,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
-use holdfast_channels::Finding;
+use holdfast_channel_adapters::Finding;
 use holdfast_conversation::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus,
 };

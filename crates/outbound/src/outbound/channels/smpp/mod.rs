@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use holdfast_channels::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
+use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
 use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;

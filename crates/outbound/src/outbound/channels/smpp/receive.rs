@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_channels::Reason;
+use holdfast_channel_adapters::Reason;
 use holdfast_config::center::Center;
 use holdfast_smpp::{Inbox, Incoming, Listener, Unavailable};
 use holdfast_store::metrics;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::limits;
-use holdfast_channels::{InboundEvent, Time};
+use holdfast_channel_adapters::{InboundEvent, Time};
 use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};

@@ -3,7 +3,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use holdfast_channels::render::html::escape;
+use holdfast_channel_adapters::render::html::escape;
 use holdfast_config::center::{Center, Service, ServiceText};
 use lettre::message::header::ContentType;
 use lettre::message::{Attachment, SinglePart};

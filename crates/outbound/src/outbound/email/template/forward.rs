@@ -1,6 +1,6 @@
 //! The quoted part of a forward, as text and as HTML.
 
-use holdfast_channels::render::html;
+use holdfast_channel_adapters::render::html;
 use holdfast_conversation::session::forward::OURS;
 
 use super::{MUTED, QUOTE, direction, marked, split_picture, to_plain};

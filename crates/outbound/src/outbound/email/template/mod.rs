@@ -8,8 +8,8 @@ mod layout;
 mod words;
 
 use holdfast_base::types::{PartyId, Time};
-use holdfast_channels::Markup;
-use holdfast_channels::render::{html, markdown};
+use holdfast_channel_adapters::Markup;
+use holdfast_channel_adapters::render::{html, markdown};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::forward::split;

@@ -1,8 +1,8 @@
 //! The open channel against its documented contract.
 
-use holdfast_channels::open::{NativeContent, Open, Signature};
-use holdfast_channels::signature::{hex, hmac_sha1, hmac_sha256};
-use holdfast_channels::{
+use holdfast_channel_adapters::open::{NativeContent, Open, Signature};
+use holdfast_channel_adapters::signature::{hex, hmac_sha1, hmac_sha256};
+use holdfast_channel_adapters::{
     Action, Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, FieldInput, InboundEvent,
     Item, Job, MediaKind, RawRequest, Step, Time,
 };

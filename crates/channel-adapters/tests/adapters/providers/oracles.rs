@@ -3,8 +3,8 @@
 
 use std::path::PathBuf;
 
-use holdfast_channels::twilio::Twilio;
-use holdfast_channels::{ChannelAdapter, ContentKind, Job, MediaRef, RawRequest};
+use holdfast_channel_adapters::twilio::Twilio;
+use holdfast_channel_adapters::{ChannelAdapter, ContentKind, Job, MediaRef, RawRequest};
 use serde_json::{Value, json};
 
 use super::support::*;

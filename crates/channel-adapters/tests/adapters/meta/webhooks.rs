@@ -1,8 +1,10 @@
 //! Meta's signatures, URL challenge and shared accounts.
 
-use holdfast_channels::messenger::Network;
-use holdfast_channels::signature::{from_hex, hex};
-use holdfast_channels::{Address, Body, ChannelAdapter, Forward, Job, Outcome, RawRequest, Request, Step};
+use holdfast_channel_adapters::messenger::Network;
+use holdfast_channel_adapters::signature::{from_hex, hex};
+use holdfast_channel_adapters::{
+    Address, Body, ChannelAdapter, Forward, Job, Outcome, RawRequest, Request, Step,
+};
 use serde_json::{Value, json};
 
 use super::fixtures::*;

@@ -1,7 +1,7 @@
 //! Seeded properties: no input makes an adapter panic, and SMS segments keep their text.
 
-use holdfast_channels::sms::{self, Encoding};
-use holdfast_channels::{ChannelAdapter, InboundKind, Job, MediaRef, RawRequest, Step};
+use holdfast_channel_adapters::sms::{self, Encoding};
+use holdfast_channel_adapters::{ChannelAdapter, InboundKind, Job, MediaRef, RawRequest, Step};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

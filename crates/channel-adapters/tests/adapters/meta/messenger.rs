@@ -1,7 +1,7 @@
 //! Messenger and Instagram in both directions.
 
-use holdfast_channels::messenger::{Messenger, Network};
-use holdfast_channels::{
+use holdfast_channel_adapters::messenger::{Messenger, Network};
+use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, Delivery, ErrorClass, InboundEvent, Job,
     MediaRef, Outcome, Outgoing, Step, Time,
 };

@@ -1,6 +1,6 @@
 //! SMS encodings, segments and keywords.
 
-use holdfast_channels::sms::{self, Encoding, Keyword};
+use holdfast_channel_adapters::sms::{self, Encoding, Keyword};
 use serde_json::Value;
 
 #[test]

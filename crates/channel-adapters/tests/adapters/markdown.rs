@@ -1,7 +1,7 @@
 //! The conversion of Markdown. The desk's preview is tested with the same examples.
 
-use holdfast_channels::Markup;
-use holdfast_channels::render::markdown::convert;
+use holdfast_channel_adapters::Markup;
+use holdfast_channel_adapters::render::markdown::convert;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::Value;

@@ -4,8 +4,10 @@ use aws_lc_rs::encoding::AsDer as _;
 use aws_lc_rs::signature::{self, EcdsaKeyPair, KeyPair as _, UnparsedPublicKey};
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
-use holdfast_channels::push::web::{Subscription, VapidKey};
-use holdfast_channels::push::{self, Credential, Notification, Outcome, Request, apns, custom, fcm, web};
+use holdfast_channel_adapters::push::web::{Subscription, VapidKey};
+use holdfast_channel_adapters::push::{
+    self, Credential, Notification, Outcome, Request, apns, custom, fcm, web,
+};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use web_push_native::p256::SecretKey;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_channels::{
+use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, Item, Job, MediaRef, Outcome,
     Outgoing, Step, Template,
 };
@@ -20,7 +20,7 @@ fn sent(name: &str, to: &Address, message: &Outgoing) -> Value {
     body
 }
 
-fn accepted() -> holdfast_channels::Response {
+fn accepted() -> holdfast_channel_adapters::Response {
     response(200, &json!({"messages": [{"id": "wamid.9"}]}))
 }
 

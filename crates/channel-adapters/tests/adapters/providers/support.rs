@@ -1,7 +1,7 @@
 //! Builds requests, responses and jobs, and unpacks an adapter's results.
 
 use base64::Engine as _;
-use holdfast_channels::{
+use holdfast_channel_adapters::{
     Address, Body, ChannelAdapter, Content, ContentKind, Context, ConversationInfo, Delivery, Download,
     ErrorClass, Finding, Forward, InboundEvent, InboundKind, InboundMessage, Item, Job, Outcome,
     OutgoingFile, Part, PartBody, RawRequest, Request, Response, Step, Time,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_channels::{
+use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, InboundEvent, Job, MediaRef, Outcome,
     Outgoing, Request, Response, Step,
 };

@@ -1,7 +1,7 @@
 //! What each adapter's capabilities make of structured messages.
 
-use holdfast_channels::render::split;
-use holdfast_channels::{Action, Content, ContentKind, ConversationInfo, Item, Outgoing, Time};
+use holdfast_channel_adapters::render::split;
+use holdfast_channel_adapters::{Action, Content, ContentKind, ConversationInfo, Item, Outgoing, Time};
 
 use super::properties::adapters;
 use super::support::*;

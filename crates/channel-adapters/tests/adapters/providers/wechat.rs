@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use aws_lc_rs::cipher::{AES_256, EncryptingKey, EncryptionContext, UnboundCipherKey};
 use aws_lc_rs::digest;
-use holdfast_channels::signature::hex;
-use holdfast_channels::wechat::WeChat;
-use holdfast_channels::{
+use holdfast_channel_adapters::signature::hex;
+use holdfast_channel_adapters::wechat::WeChat;
+use holdfast_channel_adapters::{
     Action, Address, ChannelAdapter, ContentKind, ErrorClass, InboundEvent, Item, Job, MediaKind, MediaRef,
     Outcome, RawRequest, Step, Time,
 };
@@ -262,7 +262,7 @@ fn a_scanned_code_is_the_entry_point() {
 
 #[test]
 fn only_the_link_that_the_api_returns_may_have_an_unlisted_host() {
-    let job = Job::Download(holdfast_channels::MediaRef::default());
+    let job = Job::Download(holdfast_channel_adapters::MediaRef::default());
     assert!(!download(&adapter(), &job, &[]).is_unlisted);
     assert!(download(&adapter(), &job, &[ok(&json!({"video_url": "http://video.example/a"}))]).is_unlisted);
 }

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use holdfast_channels::signature::hmac_sha256;
-use holdfast_channels::x::X;
-use holdfast_channels::{
+use holdfast_channel_adapters::signature::hmac_sha256;
+use holdfast_channel_adapters::x::X;
+use holdfast_channel_adapters::{
     Address, ChannelAdapter, ErrorClass, InboundEvent, Job, MediaKind, MediaRef, RawRequest, Request,
     Response, Step, Time,
 };

@@ -1,8 +1,8 @@
 //! Other projects' Twilio, WeChat and X payloads, from the folder that `HOLDFAST_CHANNEL_SAMPLES` names.
 
-use holdfast_channels::twilio::Twilio;
-use holdfast_channels::wechat::WeChat;
-use holdfast_channels::{ChannelAdapter, Context};
+use holdfast_channel_adapters::twilio::Twilio;
+use holdfast_channel_adapters::wechat::WeChat;
+use holdfast_channel_adapters::{ChannelAdapter, Context};
 use serde_json::Value;
 
 use super::support::*;

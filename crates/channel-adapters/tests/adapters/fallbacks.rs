@@ -1,9 +1,9 @@
 //! How messages are split and replaced to fit a channel.
 
-use holdfast_channels::messenger::Network;
-use holdfast_channels::render::text::{chunks, truncate};
-use holdfast_channels::render::{payload, split};
-use holdfast_channels::{
+use holdfast_channel_adapters::messenger::Network;
+use holdfast_channel_adapters::render::text::{chunks, truncate};
+use holdfast_channel_adapters::render::{payload, split};
+use holdfast_channel_adapters::{
     Capabilities, ChannelAdapter, ContentKind, ConversationInfo, Fallback, Outgoing, PartBody, Template, Unit,
 };
 

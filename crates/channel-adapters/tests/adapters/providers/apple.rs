@@ -2,9 +2,9 @@
 
 use std::io::Write as _;
 
-use holdfast_channels::apple::Apple;
-use holdfast_channels::signature::{from_hex, hex};
-use holdfast_channels::{
+use holdfast_channel_adapters::apple::Apple;
+use holdfast_channel_adapters::signature::{from_hex, hex};
+use holdfast_channel_adapters::{
     Address, Body, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, FieldInput, InboundEvent, Item,
     Job, MediaKind, Outcome, RawRequest, Response, Step, Time,
 };
@@ -268,7 +268,8 @@ fn typing_the_check_and_forwarding_work() {
 fn a_link_is_sent_as_text_because_a_rich_link_requires_an_image() {
     let link = Item { url: Some(API.into()), ..item("a", "Help") };
     let message = crate::meta::fixtures::content(ContentKind::Link, "See", vec![link]);
-    let sent = crate::meta::fixtures::bodies(&adapter(), &holdfast_channels::Address::user("a"), &message);
+    let sent =
+        crate::meta::fixtures::bodies(&adapter(), &holdfast_channel_adapters::Address::user("a"), &message);
     let [only] = &sent[..] else { panic!("{sent:?}") };
     assert_eq!((&only["type"], &only["body"]), (&json!("text"), &json!(format!("See\nHelp\n{API}"))));
 }

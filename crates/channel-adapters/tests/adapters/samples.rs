@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use holdfast_channels::{Ignored, InboundEvent, InboundKind};
+use holdfast_channel_adapters::{Ignored, InboundEvent, InboundKind};
 use serde_json::Value;
 
 /// Parses every file of one kind, prints its events and checks what must hold for all of them.

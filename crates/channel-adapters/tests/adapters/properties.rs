@@ -1,9 +1,9 @@
 //! Seeded properties of the fallback rules, and of parsing at Meta and Telegram.
 
-use holdfast_channels::messenger::Network;
-use holdfast_channels::render::text::chunks;
-use holdfast_channels::render::{payload, split};
-use holdfast_channels::{
+use holdfast_channel_adapters::messenger::Network;
+use holdfast_channel_adapters::render::text::chunks;
+use holdfast_channel_adapters::render::{payload, split};
+use holdfast_channel_adapters::{
     Action, Address, Capabilities, ChannelAdapter, Content, ContentKind, ConversationInfo, FileCipher,
     Forward, Item, Job, Outgoing, PartBody, Pick, Step, Unit,
 };

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_channels::signature::hmac_sha1;
-use holdfast_channels::twilio::{ApiKey, Twilio};
-use holdfast_channels::{
+use holdfast_channel_adapters::signature::hmac_sha1;
+use holdfast_channel_adapters::twilio::{ApiKey, Twilio};
+use holdfast_channel_adapters::{
     Address, ChannelAdapter, Context, ConversationInfo, ErrorClass, InboundEvent, Job, MediaKind, MediaRef,
     RawRequest, Request, Step,
 };

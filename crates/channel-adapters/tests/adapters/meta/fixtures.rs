@@ -1,11 +1,11 @@
 //! Adapters, messages and drivers for the tests.
 
-use holdfast_channels::messenger::{Messenger, Network};
-use holdfast_channels::render::split;
-use holdfast_channels::signature::{hex, hmac_sha256};
-use holdfast_channels::telegram::Telegram;
-use holdfast_channels::whatsapp::WhatsApp;
-use holdfast_channels::{
+use holdfast_channel_adapters::messenger::{Messenger, Network};
+use holdfast_channel_adapters::render::split;
+use holdfast_channel_adapters::signature::{hex, hmac_sha256};
+use holdfast_channel_adapters::telegram::Telegram;
+use holdfast_channel_adapters::whatsapp::WhatsApp;
+use holdfast_channel_adapters::{
     Action, Address, Body, ChannelAdapter, Content, ContentKind, Context, ConversationInfo, Delivery,
     InboundEvent, Item, Job, Outgoing, OutgoingFile, RawRequest, Reason, Request, Response, Step, Time,
 };

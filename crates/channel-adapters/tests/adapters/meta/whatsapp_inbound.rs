@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_channels::{Address, ErrorClass, InboundEvent, InboundKind, ReceiptStatus, Time};
+use holdfast_channel_adapters::{Address, ErrorClass, InboundEvent, InboundKind, ReceiptStatus, Time};
 use serde_json::{Value, json};
 
 use super::fixtures::*;
