@@ -9,7 +9,7 @@ use anyhow::{Context as _, anyhow, bail};
 use holdfast_base::limits;
 use holdfast_config::center::version::Force;
 use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
-use holdfast_editor::{Caller, Finding, Proposal, Review, Snapshot};
+use holdfast_config_editor::{Caller, Finding, Proposal, Review, Snapshot};
 use holdfast_text::encoding;
 
 use super::super::exit::Exit;

@@ -57,11 +57,11 @@ fn parameters(text: &str) {
 fn editor(bytes: &[u8]) {
     let Ok(text) = holdfast_text::encoding::text(bytes) else { return };
     let name = text.split_once("[[flow.").and_then(|(_, rest)| rest.split(']').next()).unwrap_or_default();
-    if let Ok(mut flow) = holdfast_editor::FlowText::parse(name, &text) {
+    if let Ok(mut flow) = holdfast_config_editor::FlowText::parse(name, &text) {
         flow.steps.as_array_mut().expect("steps are a list").reverse();
-        let _ = holdfast_editor::FlowText::merge(name, &text, Some(&flow.steps)).is_ok();
+        let _ = holdfast_config_editor::FlowText::merge(name, &text, Some(&flow.steps)).is_ok();
     }
-    if let Ok(snapshot) = holdfast_editor::Snapshot::parse(&text) {
+    if let Ok(snapshot) = holdfast_config_editor::Snapshot::parse(&text) {
         let _ = (snapshot.sections(), snapshot.search("agent", "a", None, 5), snapshot.entry("agent", "a"));
     }
 }

@@ -7,7 +7,7 @@ use axum::http::header;
 use axum::http::request::Parts;
 use holdfast_base::limits::CENTER_BYTES;
 use holdfast_config::center::version::{VersionSource, text_hash};
-use holdfast_editor::{Edit, Proposal, Snapshot};
+use holdfast_config_editor::{Edit, Proposal, Snapshot};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
 use holdfast_text::encoding;
@@ -303,7 +303,7 @@ async fn estimate_retention(
         Problem { detail: detail.into(), ..Code::InvalidConfig.into() }
     })?;
     let retention = versions.estimate_retention(new.center()).await?;
-    let warning = holdfast_editor::retention_delay_warning(&router.center(), new.center());
+    let warning = holdfast_config_editor::retention_delay_warning(&router.center(), new.center());
     let listed = versions.consequences(new.center()).await;
     let mut warnings: Vec<String> =
         warning.iter().chain(&listed).map(|found| format!("{}: {}", found.path, found.message)).collect();

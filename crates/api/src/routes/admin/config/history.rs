@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::Path;
 use holdfast_config::center::version::{VersionInfo, VersionSource};
-use holdfast_editor::{Changes, Diff, Overwrite};
+use holdfast_config_editor::{Changes, Diff, Overwrite};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
 use serde::Serialize;

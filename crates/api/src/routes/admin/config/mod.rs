@@ -1,4 +1,4 @@
-//! The configuration as the console reads and edits it. `holdfast_editor` does the work; this module stores
+//! The configuration as the console reads and edits it. `holdfast_config_editor` does the work; this module stores
 //! the result, caches parsed versions, and keeps parsing off the async threads.
 
 mod backtest;
@@ -15,7 +15,7 @@ use std::sync::{Arc, OnceLock};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
-use holdfast_editor::Snapshot;
+use holdfast_config_editor::Snapshot;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::StaffRouter;
 use parking_lot::Mutex;
@@ -23,13 +23,12 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
 
-use crate::policy::ApiState;
-use crate::resource::{Routes, SharedState};
-use crate::routes::RouteState;
-
 pub use self::changes::{BaseVersion, RetentionEstimates, ops_routes};
 pub use self::public_url::{Listeners, public_url};
 pub use self::submit::{ConfigError, Outcome, Submission, submit};
+use crate::policy::ApiState;
+use crate::resource::{Routes, SharedState};
+use crate::routes::RouteState;
 
 /// Parsed versions that are kept. One with 5,000 agents takes tens of megabytes.
 const CACHED_VERSIONS: usize = 4;

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::limits::{AGENT_CAPACITY_MAX, RESUME_ALLOWANCE_MAX, TITLE_MAX};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{AGENT_NAME, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
-use holdfast_editor::Edit;
+use holdfast_config_editor::Edit;
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
 use holdfast_text::normalize::fold;
 use serde_json::{Map, Value, json};

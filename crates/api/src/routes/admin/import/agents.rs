@@ -9,7 +9,7 @@ use std::sync::Arc;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_config::center::version::VersionSource;
-use holdfast_editor::{Edit, Finding, Proposal};
+use holdfast_config_editor::{Edit, Finding, Proposal};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_spreadsheet::Row;
 

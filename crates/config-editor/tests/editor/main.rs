@@ -6,7 +6,7 @@ mod history;
 mod layouts;
 mod secrets;
 
-use holdfast_editor::{Caller, Edit, Proposal, Review, Snapshot};
+use holdfast_config_editor::{Caller, Edit, Proposal, Review, Snapshot};
 use serde_json::Value;
 
 const HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHQ$aGFzaGhhc2g";

@@ -1,6 +1,6 @@
 //! A flow's text in and out, and its graph.
 
-use holdfast_editor::BranchKind::{Below, Closed, Next, Result, Skipped};
+use holdfast_config_editor::BranchKind::{Below, Closed, Next, Result, Skipped};
 use serde_json::{Value, json};
 
 use crate::{accepted, center, edit, proposal, review, tail};

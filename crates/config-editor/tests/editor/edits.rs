@@ -1,6 +1,6 @@
 //! What edits do to the text, and how they are reported.
 
-use holdfast_editor::{Caller, LineKind};
+use holdfast_config_editor::{Caller, LineKind};
 use serde_json::json;
 
 use crate::{HASH, accepted, agent, center, edit, parse, proposal, review, tail};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_config::center::{self, Shape, TableInfo};
-use holdfast_editor::{Proposal, Snapshot};
+use holdfast_config_editor::{Proposal, Snapshot};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 

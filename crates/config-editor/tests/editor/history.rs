@@ -5,7 +5,7 @@ use std::sync::Arc;
 use holdfast_base::types::Time;
 use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
 use holdfast_config::center::{Source, parse};
-use holdfast_editor::{Overwrite, Proposal};
+use holdfast_config_editor::{Overwrite, Proposal};
 use serde_json::{Value, json};
 
 use crate::{HASH, accepted, agent, center, edit, proposal, review};
