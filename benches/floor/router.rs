@@ -7,8 +7,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::{Audience, PartyId, Seq, SessionId};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{
     BoxFuture, Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter,
@@ -96,7 +96,7 @@ impl SessionRouter for Floor {
             }
             Request::Page { session, .. } => {
                 let next = Seq(self.sessions.lock().get(&session).map_or(0, |known| known.last));
-                let phase = holdfast_conversation::session::Phase::Online;
+                let phase = holdfast_domain::session::Phase::Online;
                 let page = EventPage { events: Vec::new(), next, more: false, phase, voices: Vec::new() };
                 Box::pin(std::future::ready(Ok(Response::Page(page))))
             }

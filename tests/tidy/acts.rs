@@ -14,7 +14,7 @@ const INTERNAL: [&str; 6] = [
     "StopForErasure",
 ];
 
-const DECLARATION: &str = "crates/conversation/src/session/input.rs";
+const DECLARATION: &str = "crates/domain/src/session/input.rs";
 
 fn text<'a>(tree: &'a Tree, path: &str) -> &'a str {
     &tree.0.iter().find(|file| file.path == path).unwrap_or_else(|| panic!("{path} is missing")).text
@@ -38,10 +38,8 @@ fn check(tree: &Tree) -> Vec<String> {
         file.path.starts_with("crates/outbound/src/json/") || file.path.starts_with("crates/api/src/")
     };
     let api: Vec<_> = tree.ending(".rs").filter(is_api).filter(|file| !file.is_test()).collect();
-    let tests: Vec<_> = tree
-        .ending(".rs")
-        .filter(|file| file.path.starts_with("crates/conversation/src/session/tests/"))
-        .collect();
+    let tests: Vec<_> =
+        tree.ending(".rs").filter(|file| file.path.starts_with("crates/domain/src/session/tests/")).collect();
     let mut findings = Vec::new();
     for variant in variants(tree) {
         if !INTERNAL.contains(&variant) && !api.iter().any(|file| mentions(file, variant)) {
@@ -50,7 +48,7 @@ fn check(tree: &Tree) -> Vec<String> {
             ));
         }
         if !tests.iter().any(|file| mentions(file, variant)) {
-            findings.push(format!("Act::{variant}: test it in crates/conversation/src/session/tests"));
+            findings.push(format!("Act::{variant}: test it in crates/domain/src/session/tests"));
         }
     }
     findings
@@ -68,7 +66,7 @@ fn an_act_without_a_route_or_a_test_is_found() {
     let others = ("crates/outbound/src/json/acts.rs", "BotAct::Flag; Act::Flagged");
     assert_eq!(check(&Tree::of(&[declaration, others])).len(), 2);
     let route = ("crates/outbound/src/json/acts.rs", "Ok(Act::Flag {");
-    let test = ("crates/conversation/src/session/tests/a.rs", "Act::Flag");
+    let test = ("crates/domain/src/session/tests/a.rs", "Act::Flag");
     expect_none(&check(&Tree::of(&[declaration, route, test])));
 }
 

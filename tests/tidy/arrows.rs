@@ -6,7 +6,7 @@ use super::tree::{File, LAYERS, Tree, expect_none};
 const ORDER: [(&str, &str); 9] = [
     ("crates/base/src/", "codec limits types text masking"),
     ("crates/config/src/", "center flow"),
-    ("crates/conversation/src/", "contact session agent stored samples"),
+    ("crates/domain/src/", "contact session agent stored samples"),
     ("crates/store/src/", "metrics runtime store"),
     ("crates/shard-api/src/", "api wire config history"),
     (
@@ -23,7 +23,7 @@ const NARROW: [(&str, &str); 8] = [
     ("crates/base/src/types/", "types codec"),
     ("crates/text/src/", "text"),
     ("crates/text/src/masking/", "masking"),
-    ("crates/conversation/src/contact/", "contact codec types text center"),
+    ("crates/domain/src/contact/", "contact codec types text center"),
     ("crates/store/src/metrics/", "metrics"),
     // The stores and the protocol's rules know nothing of conversations.
     ("crates/store/src/store/rows/", "store types limits"),
@@ -146,11 +146,11 @@ fn every_module_has_a_position() {
 #[test]
 fn an_upward_import_is_found() {
     let bad = [
-        ("crates/conversation/src/session/a.rs", "use crate::agent::X;\n"),
-        ("crates/conversation/src/agent/a.rs", "use crate::{types, limits};\n"),
+        ("crates/domain/src/session/a.rs", "use crate::agent::X;\n"),
+        ("crates/domain/src/agent/a.rs", "use crate::{types, limits};\n"),
         ("crates/store/src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
-        ("crates/store/src/store/rows/a.rs", "use holdfast_conversation::session::Event;\n"),
-        ("crates/store/src/store/rows/a.rs", "use holdfast_conversation as chat;\n"),
+        ("crates/store/src/store/rows/a.rs", "use holdfast_domain::session::Event;\n"),
+        ("crates/store/src/store/rows/a.rs", "use holdfast_domain as chat;\n"),
         ("src/cassandra/a.rs", "use holdfast_base::{masking, types};\n"),
         ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
         ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
@@ -177,7 +177,7 @@ fn an_upward_import_is_found() {
         ("crates/store/src/store/rows/a.rs", "use holdfast_base::types::Seq;\n"),
         ("crates/api/src/policy/mod.rs", "use super::auth::X;\n"),
         ("crates/api/src/policy/files/a.rs", "use super::super::{live, routes};\n"),
-        ("crates/conversation/src/session/tests.rs", "use crate::stored::X;\n"),
+        ("crates/domain/src/session/tests.rs", "use crate::stored::X;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
 }

@@ -5,8 +5,8 @@ use super::tree::{File, Tree, expect_none};
 /// The modules whose results depend only on their input.
 const PURE: [&str; 7] = [
     "crates/api/src/policy/rules/",
-    "crates/conversation/src/session/",
-    "crates/conversation/src/agent/",
+    "crates/domain/src/session/",
+    "crates/domain/src/agent/",
     "crates/config/src/flow/",
     "crates/routing/src/",
     "crates/config/src/center/",
@@ -93,21 +93,18 @@ fn no_module_uses_a_banned_name() {
 #[test]
 fn a_banned_word_is_found() {
     let bad = [
-        ("crates/conversation/src/session/a.rs", "use std::collections::HashMap;\n"),
+        ("crates/domain/src/session/a.rs", "use std::collections::HashMap;\n"),
         ("crates/config/src/flow/a.rs", "    let now = Instant::now();\n"),
         ("crates/store/src/store/journal/a.rs", "pub async fn take() {}\n"),
-        ("crates/conversation/src/session/b.rs", "use minicbor::Encoder;\n"),
+        ("crates/domain/src/session/b.rs", "use minicbor::Encoder;\n"),
         ("crates/api/src/a.rs", "fn f(db: &redb::Database) {}\n"),
     ];
     for file in bad {
         assert_eq!(check(&Tree::of(&[file])).len(), 1, "{}", file.0);
     }
     let good = [
-        (
-            "crates/conversation/src/session/a.rs",
-            "// a HashMap would have no order\nfn answers_instantly() {}\n",
-        ),
-        ("crates/conversation/src/session/tests/a.rs", "use std::collections::HashMap;\n"),
+        ("crates/domain/src/session/a.rs", "// a HashMap would have no order\nfn answers_instantly() {}\n"),
+        ("crates/domain/src/session/tests/a.rs", "use std::collections::HashMap;\n"),
         ("crates/store/src/store/rows/embedded/a.rs", "use redb::Database;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
@@ -117,7 +114,7 @@ fn a_banned_word_is_found() {
 fn every_folder_in_the_list_of_pure_modules_exists() {
     expect_none(&Tree::repository().unmatched(PURE));
     assert_eq!(
-        Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["crates/conversation/src/session/"]).len(),
+        Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["crates/domain/src/session/"]).len(),
         1
     );
 }

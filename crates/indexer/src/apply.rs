@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures_util::future::join_all;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::Item;
+use holdfast_domain::contact::Item;
 use holdfast_search::{Document, Id, IndexError, Writer};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
 use holdfast_store::store::changes::{Change, ChangeState, Listed, Subject};

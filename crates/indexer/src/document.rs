@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::Audience;
-use holdfast_conversation::contact::Item;
-use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
-use holdfast_conversation::session::lookup::Lookup;
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::contact::Item;
+use holdfast_domain::session::event::{DeadlineKind, Event, EventKind};
+use holdfast_domain::session::lookup::Lookup;
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_search::{Document, Filter};
 use holdfast_text::masking::Masks;
 use holdfast_text::normalize::fold;

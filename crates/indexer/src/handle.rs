@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::session::RecordState;
+use holdfast_domain::session::RecordState;
 use holdfast_search::{Cipher, Index, IndexError, Page, Request};
 use holdfast_shard_api::api::background::{JournalSource, RecordFilter};
 use holdfast_shard_api::api::{BoxFuture, RecordQuery};

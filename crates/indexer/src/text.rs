@@ -2,11 +2,11 @@
 
 use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{Item, Policy};
-use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{Event, EventKind, Notice};
-use holdfast_conversation::session::lookup;
+use holdfast_domain::contact::{Item, Policy};
+use holdfast_domain::session::amendments::Amendments;
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{Event, EventKind, Notice};
+use holdfast_domain::session::lookup;
 use holdfast_search::{Excerpts, Query, QueryError, excerpts};
 use holdfast_text::masking::Masks;
 use holdfast_text::phone;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::{Change, Contact, Identifier};
+use holdfast_domain::contact::{Change, Contact, Identifier};
 
 use crate::rows::HoldTarget;
 use crate::{Privacy, Result};

@@ -4,9 +4,9 @@
 use bytes::Bytes;
 use holdfast_base::codec::Row;
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::Contact;
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::email::EmailLinks;
+use holdfast_domain::contact::Contact;
+use holdfast_domain::session::Head;
+use holdfast_domain::session::email::EmailLinks;
 
 use crate::requests::CONVERSATIONS_MAX;
 use crate::rows::{Key, after};

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Swap, Table};

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::types::{ContactId, JournalId, SessionId};
-use holdfast_conversation::contact::Contact;
-use holdfast_conversation::session::Head;
+use holdfast_domain::contact::Contact;
+use holdfast_domain::session::Head;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::erasure::Holds;
 use holdfast_shard_api::history::related::{Relation, Relative};

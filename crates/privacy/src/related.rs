@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::history::related::{RelatedError, Relation, Relations, Relative};

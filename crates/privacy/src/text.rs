@@ -2,7 +2,7 @@
 
 use aws_lc_rs::digest::{SHA256, digest};
 use holdfast_base::types::{ContactId, SessionId, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use jiff::Timestamp;
 
 use crate::{PrivacyError, Requester, Result};

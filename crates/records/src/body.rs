@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
-use holdfast_conversation::contact::{Link, Note, Profile};
+use holdfast_domain::contact::{Link, Note, Profile};
 use holdfast_store::store::addresses::StoredFlags;
 use holdfast_store::store::erasure::Marker;
 

@@ -6,10 +6,10 @@ use holdfast_base::codec::{DecodeError, Decoded};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::agent::event::AgentEventKind;
-use holdfast_conversation::session::event::{Event, EventKind, Notice};
-use holdfast_conversation::session::{Phase, Session};
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::agent::event::AgentEventKind;
+use holdfast_domain::session::event::{Event, EventKind, Notice};
+use holdfast_domain::session::{Phase, Session};
 use holdfast_store::store::codec::{
     decode_agent_event, decode_event, encode_agent, encode_event, encode_session,
 };

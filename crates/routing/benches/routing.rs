@@ -15,7 +15,7 @@ use std::time::Instant;
 use holdfast_base::types::routing::{Availability, Preference, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_conversation::session::requirements;
+use holdfast_domain::session::requirements;
 use holdfast_routing::{Matchmaker, Proposal};
 
 const AGENTS: u64 = 2_000;

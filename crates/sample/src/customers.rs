@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{Previous, Time};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Contact, EntryId, Identification, Item, Link, Profile, SessionFacts, matching,
 };
 use holdfast_store::store::contacts::{Hasher, rows};

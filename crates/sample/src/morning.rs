@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, JournalId, MessageId, Seq, SessionId, Time};
 use holdfast_config::center::messaging::ChannelKind;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::event::{
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
     Park, SessionInit, TagChange, Target,
 };
-use holdfast_conversation::session::input::{Act, ActRequest, Input};
-use holdfast_conversation::session::{DecisionContext, Presence, Session, email};
+use holdfast_domain::session::input::{Act, ActRequest, Input};
+use holdfast_domain::session::{DecisionContext, Presence, Session, email};
 use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_store::store::addresses::AddressBook;
 use holdfast_store::store::codec::encode_event;

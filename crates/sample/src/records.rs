@@ -1,8 +1,8 @@
 //! The rows that archiving a journal leaves behind.
 
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::session::Session;
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::session::Session;
 use holdfast_shard_api::history::records::{index_names, month as record_month};
 use holdfast_store::store::codec::{encode_agent, encode_head, encode_session};
 use holdfast_store::store::contacts::Hasher;

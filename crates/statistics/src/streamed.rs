@@ -1,7 +1,7 @@
 //! Aggregates a conversation of any size, in two passes over its events.
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::background::{Scan, SourceError};
 
 use crate::aggregate::{Breakdown, Names, Tracked, Versions, tracker};

@@ -12,11 +12,11 @@ use holdfast_api::policy::files::repeat_removal;
 use holdfast_api::routes::staff::repeat_redaction;
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_base::types::{MessageId, SessionId, Time};
-use holdfast_conversation::contact::EntryId;
-use holdfast_conversation::session::event::{
+use holdfast_domain::contact::EntryId;
+use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval,
 };
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::decisions::{
     Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog,
 };

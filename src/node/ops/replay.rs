@@ -10,8 +10,8 @@ use holdfast_audit::{Class, Outcome};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::{Head, Rejection};
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_outbound::json::time::{self, Moment};
 use holdfast_shard_api::api::{Principal, RecordQuery, RequestError, StaffRouter};
 

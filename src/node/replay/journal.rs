@@ -4,8 +4,8 @@ use holdfast_base::limits;
 use holdfast_base::types::routing::Availability;
 use holdfast_base::types::{AgentId, MessageId, Seq, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
-use holdfast_conversation::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MAX};
+use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use holdfast_domain::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MAX};
 
 use super::Shift;
 

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, ReservationId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind};
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind};
+use holdfast_domain::session::Head;
+use holdfast_domain::session::event::{Event, EventKind};
 
 use super::{Answer, Ending, Outcome, Shift, Wait};
 

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use holdfast_base::types::routing::{Preference, RoutingRequest};
 use holdfast_base::types::{AgentId, Purpose, ReservationId, SessionId, Terms, Time};
 use holdfast_config::center::{Agent, Center, Service, StaffRole, level};
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::session::event::ReservationCommand;
-use holdfast_conversation::session::requirements;
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::session::event::ReservationCommand;
+use holdfast_domain::session::requirements;
 use holdfast_routing::{Matchmaker, Proposal};
 
 use super::journal::Journal;

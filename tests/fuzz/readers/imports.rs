@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Write as _};
 
-use holdfast_conversation::session::{Phase, Session};
+use holdfast_domain::session::{Phase, Session};
 use holdfast_records::ucs::{Settings, convert_transcript};
 use holdfast_spreadsheet::{Kind, Options, Row, read};
 

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
-use holdfast_conversation::session::lookup::Lookup;
+use holdfast_domain::session::lookup::Lookup;
 use holdfast_knowledge::answer::Evidence;
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::import::Importer;

@@ -5,11 +5,11 @@ use std::sync::LazyLock;
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, SessionId, Time};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::agent::{AgentDay, DevicePresence};
-use holdfast_conversation::contact::{Item, Link, Note, Profile};
-use holdfast_conversation::session::input::Input;
-use holdfast_conversation::session::{DecisionContext, Presence, Session};
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::agent::{AgentDay, DevicePresence};
+use holdfast_domain::contact::{Item, Link, Note, Profile};
+use holdfast_domain::session::input::Input;
+use holdfast_domain::session::{DecisionContext, Presence, Session};
 use holdfast_reports::{IntervalRow, Vector};
 use holdfast_store::store::codec::cluster::Cluster;
 use holdfast_store::store::codec::{

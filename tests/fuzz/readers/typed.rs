@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use holdfast_api::http::params::Params;
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{IdentifierKind, Reading};
+use holdfast_domain::contact::{IdentifierKind, Reading};
 use holdfast_reports::local::{Period, Zone};
 use holdfast_search::{Hit, excerpts};
 use holdfast_store::store::contacts::HistoryCursor;

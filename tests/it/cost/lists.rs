@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_conversation::session::{Head, RecordState, Session};
+use holdfast_domain::session::{Head, RecordState, Session};
 use holdfast_shard_api::api::background::import::RecordImport;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::history::records::month as record_month;

@@ -25,9 +25,9 @@ const OPTIONS: [&str; 11] = [
 
 /// The enums whose variants are acts or kinds of outbound requests.
 const ENUMS: [(&str, &str); 5] = [
-    ("Act", "crates/conversation/src/session/input.rs"),
-    ("OutboundRequest", "crates/conversation/src/session/effects/outbound.rs"),
-    ("TargetKind", "crates/conversation/src/session/event/messaging/delivery.rs"),
+    ("Act", "crates/domain/src/session/input.rs"),
+    ("OutboundRequest", "crates/domain/src/session/effects/outbound.rs"),
+    ("TargetKind", "crates/domain/src/session/event/messaging/delivery.rs"),
     ("Kind", "crates/outbound/src/outbound/health/mod.rs"),
     ("Feature", "crates/outbound/src/outbound/model/mod.rs"),
 ];

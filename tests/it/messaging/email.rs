@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, AttachmentPending, ChannelOrigin, DeliveryOutcome, DeliveryReason, DeliveryRecorded,
     DeliveryTarget, DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested,
     SessionInit, StepState, TargetId, TargetKind,
 };
-use holdfast_conversation::session::{Session, email};
+use holdfast_domain::session::{Session, email};
 use holdfast_mail::{ReplyToken, ServiceHash, Thread, TokenKey};
 use holdfast_store::store::addresses::{AutomaticEmail, StoredFlags};
 use holdfast_store::store::codec::{decode_event, decode_session, encode_session};

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
-use holdfast_conversation::contact::EntryId;
-use holdfast_conversation::session::event::{CharRange, TargetId, TargetKind};
+use holdfast_domain::contact::EntryId;
+use holdfast_domain::session::event::{CharRange, TargetId, TargetKind};
 use holdfast_outbound::decisions::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 use holdfast_store::store::rows::embedded::{self, Options};
 use holdfast_store::store::rows::{Rows as _, Table};

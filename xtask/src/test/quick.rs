@@ -14,7 +14,7 @@ const PACKAGES: [&str; 10] = [
     "holdfast",
     "holdfast-base",
     "holdfast-config",
-    "holdfast-conversation",
+    "holdfast-domain",
     "holdfast-routing",
     "holdfast-store",
     "holdfast-shard-api",

@@ -9,9 +9,9 @@ use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::WIRE_BYTES;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::messaging::Channel;
-use holdfast_conversation::session::email::CC_MAX;
-use holdfast_conversation::session::event::{self, AfterSending, Envelope, TagChange};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::email::CC_MAX;
+use holdfast_domain::session::event::{self, AfterSending, Envelope, TagChange};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::messaging::email_address;
 use holdfast_outbound::json::bodies::{Forward, StaffCreate};
 use holdfast_outbound::json::content::{ContentJson, rich};
@@ -293,7 +293,7 @@ impl EmailRequest {
         if let Some(response) = self.fields.response.as_deref() {
             self.files.copied.push(caller.response_file(response).await?);
         }
-        self.files.pictures = holdfast_conversation::session::email::pictures(&self.text());
+        self.files.pictures = holdfast_domain::session::email::pictures(&self.text());
         self.files.is_on_channel = channel.is_some();
         Ok(Outgoing { email: Box::new(email), files: self.files })
     }

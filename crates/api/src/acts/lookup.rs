@@ -2,8 +2,8 @@
 //! the nearest name in the caller's own units.
 
 use holdfast_config::center::{Center, meant};
-use holdfast_conversation::session::event::{Consult, ConsultTarget, Pull, Target};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, Target};
+use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
 use holdfast_text::normalize::hint;

@@ -13,11 +13,13 @@ mod tests;
 use std::sync::Arc;
 
 use axum::routing::{MethodRouter, post};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::acts::{ActBody, complete, consult, messaging, park, pull, tags};
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::schema::{self, Schemas};
+pub use socket::{describe_sockets, parse_frame};
+pub(crate) use staff::{join_act, require_writer};
 use utoipa::Path as _;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::request_body::RequestBodyBuilder;
@@ -30,9 +32,6 @@ use crate::http::boxed::boxed;
 use crate::http::{Surface, body};
 use crate::policy::ApiState;
 use crate::resource::Routes;
-
-pub use socket::{describe_sockets, parse_frame};
-pub(crate) use staff::{join_act, require_writer};
 
 /// Each line has the operation ID, which is also the socket's `op`; the path below `/v1/sessions/{session}/`;
 /// and the summary, optionally followed by a blank line and a description.

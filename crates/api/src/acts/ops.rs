@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::Written;
 use holdfast_shard_api::api::Principal;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::frames::{

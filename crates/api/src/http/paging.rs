@@ -1,7 +1,7 @@
 //! Limits the bytes of the event pages that go to clients, on every transport.
 
 use holdfast_base::limits::PAGE_BYTES;
-use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::api::EventPage;
 use holdfast_store::store::codec::encode_event;
 

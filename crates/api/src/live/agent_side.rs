@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, ConsultMode, Purpose, ReservationId, Role, Seq, SessionId, Time};
-use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
-use holdfast_conversation::session::event::{Actor, Event, EventKind};
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
+use holdfast_domain::session::event::{Actor, Event, EventKind};
 use holdfast_outbound::json::frames::{
     AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
 };

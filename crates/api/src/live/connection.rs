@@ -16,7 +16,7 @@ use holdfast_base::limits::{
 };
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::session::input::ActRequest;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal};

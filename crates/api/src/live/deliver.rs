@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use futures_util::FutureExt as _;
 use holdfast_base::types::{MessageId, ReservationId, Seq, SessionId};
-use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::frames::{
@@ -333,9 +333,7 @@ impl Connection {
 
     fn offer(&mut self, reservation: ReservationId, about: Option<&OfferedSession>) {
         let held = self.peer.agent.as_ref().and_then(|at| at.side.held(reservation));
-        if let Some(held) =
-            held.filter(|held| held.stage == holdfast_conversation::agent::event::Stage::Offered)
-        {
+        if let Some(held) = held.filter(|held| held.stage == holdfast_domain::agent::event::Stage::Offered) {
             self.out.push_staff(&StaffServerFrame::Offer { offer: offer(reservation, held, about) });
         }
     }

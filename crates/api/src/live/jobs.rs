@@ -9,9 +9,9 @@ use std::time::Duration;
 use futures_util::stream::FuturesUnordered;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::CapacityDemand;
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::CapacityDemand;
+use holdfast_domain::session::input::ActRequest;
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_shard_api::api::{
     AgentSummary, BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError,

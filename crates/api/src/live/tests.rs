@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::WATCHES;
 use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
-use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage};
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage};
 use holdfast_outbound::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
 use holdfast_shard_api::api::AgentSummary;
 

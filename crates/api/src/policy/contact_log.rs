@@ -3,10 +3,10 @@
 //! original change passed those checks.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, ContactError, Edit, Identifier, SessionFacts, Written, limits,
 };
-use holdfast_conversation::session::RecordState;
+use holdfast_domain::session::RecordState;
 use holdfast_outbound::decisions::{ContactChange, Decision, report_loss};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::StaffRouter;

@@ -4,13 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email::{CC_MAX, REPLY_CC, addresses};
-use holdfast_conversation::session::event::{
-    Correction, LinkKind, Linked, Merge, TAGS_MAX, TagChange, Target,
-};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Head, Rejection};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::email::{CC_MAX, REPLY_CC, addresses};
+use holdfast_domain::session::event::{Correction, LinkKind, Linked, Merge, TAGS_MAX, TagChange, Target};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Receipt, RequestError, Summary};
 use holdfast_shard_api::history::fingerprints::Fingerprints;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Service;
-use holdfast_conversation::contact::Policy;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
+use holdfast_domain::contact::Policy;
+use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};

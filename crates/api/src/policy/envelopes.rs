@@ -1,7 +1,7 @@
 //! What a caller's emails take from the account and from standard responses.
 
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::config::accounts::security as account_security;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use holdfast_base::limits::{FLUSH_EVERY, PAGE_EVENTS};
 use holdfast_base::types::{PartyId, Seq, SessionId};
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
 use tokio_util::task::task_tracker::TaskTrackerToken;
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, EventKind, FollowUpResolved};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Rejection, Session, WaitHistory};
+use holdfast_domain::session::event::{Actor, EventKind, FollowUpResolved};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Rejection, Session, WaitHistory};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
 use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};

@@ -3,8 +3,8 @@
 
 use futures_util::future::{join_all, try_join_all};
 use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
-use holdfast_conversation::agent::event::Stage;
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::agent::event::Stage;
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::overview::{SessionFilter, SessionOverview};
 use holdfast_shard_api::api::parking::{Paging, Selection, UnitList};

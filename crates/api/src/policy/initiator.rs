@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, Role, Seq, SessionId};
-use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, SessionInit};
+use holdfast_domain::session::email;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, SessionInit};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};
 

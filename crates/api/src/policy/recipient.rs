@@ -1,7 +1,7 @@
 //! Ends the access of an emailed link when the conversation's address changes.
 
 use holdfast_base::types::{PartyId, SessionId};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, Summary};
 

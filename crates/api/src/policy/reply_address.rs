@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::limits::RECORDS_PAGE;
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_conversation::contact::provenance::{Source, Value};
-use holdfast_conversation::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{RecordState, Rejection, Session, WRONG_ADDRESS};
+use holdfast_domain::contact::provenance::{Source, Value};
+use holdfast_domain::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{RecordState, Rejection, Session, WRONG_ADDRESS};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};

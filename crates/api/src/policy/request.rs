@@ -8,7 +8,7 @@ use std::sync::Arc;
 use axum::extract::{ConnectInfo, FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
 use holdfast_base::types::{PartyId, Seq, SessionId, Time};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
 

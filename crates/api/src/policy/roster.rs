@@ -7,8 +7,8 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_config::center::{Center, Person};
-use holdfast_conversation::agent::AgentRejection;
-use holdfast_conversation::agent::event::AgentAct;
+use holdfast_domain::agent::AgentRejection;
+use holdfast_domain::agent::event::AgentAct;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::access::{Access, Accounts};
 use holdfast_shard_api::api::{

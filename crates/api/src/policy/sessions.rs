@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{Actor, CapacityDemand};
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::session::event::{Actor, CapacityDemand};
+use holdfast_domain::session::input::ActRequest;
 use holdfast_mail::credentials;
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::request::{FirstMessage, Request};

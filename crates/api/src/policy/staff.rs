@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_base::types::{AgentId, Time};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
 use holdfast_outbound::json::time::Moment;

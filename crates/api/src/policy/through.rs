@@ -10,10 +10,10 @@
 
 use holdfast_base::types::{ContactId, Purpose, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::Stage;
-use holdfast_conversation::contact::scope::readable_units;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::agent::event::Stage;
+use holdfast_domain::contact::scope::readable_units;
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, StaffRouter, Summary};

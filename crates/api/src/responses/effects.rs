@@ -3,7 +3,7 @@
 
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, PARK_FOR_MAX};
-use holdfast_conversation::session::event::TAGS_MAX;
+use holdfast_domain::session::event::TAGS_MAX;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -11,24 +11,23 @@ mod scope;
 #[cfg(test)]
 mod tests;
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use arc_swap::ArcSwap;
 pub(crate) use edit::set_effects;
 pub use edit::{Wording, edit, edit_all};
 pub use effects::{Effects, ResponseEnding};
 pub use fill::Known;
 pub use find::{Found, Listing, find};
-pub use read::{read, read_change, read_stored, with_files};
-pub use scope::{visible_text, with_hidden};
-
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-
-use arc_swap::ArcSwap;
 use holdfast_config::center::Label;
 use holdfast_config::center::flow::templates::TemplateError;
-use holdfast_conversation::session::content::Content;
+use holdfast_domain::session::content::Content;
 use holdfast_outbound::files::library::LibraryId;
 use holdfast_shard_api::api::Document;
 use parking_lot::Mutex;
+pub use read::{read, read_change, read_stored, with_files};
+pub use scope::{visible_text, with_hidden};
 
 /// All standard responses, by name.
 pub type Responses = BTreeMap<String, Response>;

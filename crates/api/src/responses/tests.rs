@@ -82,7 +82,7 @@ fn a_response_of_an_earlier_release_keeps_an_address_as_the_name() {
 
 fn summary() -> Summary {
     use holdfast_base::types::{Audience, PartyId, Role, Seq, SessionId};
-    use holdfast_conversation::session::event::Party;
+    use holdfast_domain::session::event::Party;
     let party = Party {
         id: PartyId(1),
         role: Role::Customer,
@@ -92,7 +92,7 @@ fn summary() -> Summary {
         holder: None,
     };
     Summary {
-        head: holdfast_conversation::session::Session::new(SessionId([1; 16])).head(),
+        head: holdfast_domain::session::Session::new(SessionId([1; 16])).head(),
         parties: vec![party],
         seq: Seq(2),
         staffing: Default::default(),

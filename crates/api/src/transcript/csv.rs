@@ -3,7 +3,7 @@
 //! separator than the file uses, so a formula after any possible separator inside a cell gets one too.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_outbound::json::enums::RecordStateJson;
 use holdfast_outbound::json::time::Moment;
 pub use holdfast_reports::table::csv::{MARK, SEPARATORS};

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use std::io;
 
 use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{
     Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit,
 };
 use holdfast_outbound::json::content::{AnswerJson, ContentJson};
@@ -123,7 +123,7 @@ impl Xml {
             | EventKind::Linked(_)
             | EventKind::RuleApplied(_)
             | EventKind::Action(_)
-            | holdfast_conversation::session::event::messaging_event!()
+            | holdfast_domain::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }
     }

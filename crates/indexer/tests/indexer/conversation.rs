@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Party, SessionInit};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Party, SessionInit};
 use holdfast_indexer::conversation_document;
 use holdfast_search::Document;
 

@@ -2,11 +2,9 @@
 
 use holdfast_base::types::{Audience, Time};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_conversation::session::RecordState;
-use holdfast_conversation::session::content::{Action, Answer, Content, Item, Kind, Rich};
-use holdfast_conversation::session::event::{
-    DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange,
-};
+use holdfast_domain::session::RecordState;
+use holdfast_domain::session::content::{Action, Answer, Content, Item, Kind, Rich};
+use holdfast_domain::session::event::{DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange};
 use holdfast_indexer::{Key, conversation_excerpts, parse_query, state_filter};
 use holdfast_search::Filter;
 

@@ -4,8 +4,8 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use holdfast_base::types::{AgentId, ContactId, JournalId};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{EntryId, Item};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::contact::{EntryId, Item};
+use holdfast_domain::session::event::EventKind;
 use holdfast_indexer::{Kind, Search, Status, item_excerpts, parse_query};
 use holdfast_search::Request;
 use holdfast_shard_api::api::background::SourceError;

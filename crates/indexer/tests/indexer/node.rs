@@ -11,8 +11,8 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::agent::event::AgentEvent;
+use holdfast_domain::session::event::Event;
 use holdfast_indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
 use holdfast_search::Request;
 use holdfast_shard_api::api::BoxFuture;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::event::{ARGUMENTS_BYTES_MAX, BotProposal, TagChange, TagScope};
-use holdfast_conversation::session::input;
+use holdfast_domain::session::event::{ARGUMENTS_BYTES_MAX, BotProposal, TagChange, TagScope};
+use holdfast_domain::session::input;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::content::{Action, Answer, Content, FieldInput, Item, Rich};
+use holdfast_domain::session::content::{Action, Answer, Content, FieldInput, Item, Rich};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};

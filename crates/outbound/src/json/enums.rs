@@ -2,14 +2,14 @@
 
 use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via};
 use holdfast_config::center::StaffRole;
-use holdfast_conversation::session::content::{FieldInput, Kind};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::content::{FieldInput, Kind};
+use holdfast_domain::session::event::{
     ActionEffect, ActionEnd, ActionOutcome, AfterLeave, AttachmentFailure, CloseReason, CompleteAs,
     ConcludeReason, ConsultEnd, DeadlineKind, DeletionReason, DeliveryOutcome, DeliveryReason, HtmlOmitted,
     InboxReason, LeaveReason, LinkKind, OfferEnd, OnDue, ReceiptStatus, StopReason, TagScope, TargetKind,
     TargetRemoval, UnparkReason,
 };
-use holdfast_conversation::session::{Phase, RecordState};
+use holdfast_domain::session::{Phase, RecordState};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

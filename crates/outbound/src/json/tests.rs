@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
 
 use super::event::EventJson;
 use super::frames::{Frame, Op, Text};

@@ -28,20 +28,19 @@ use std::collections::HashMap;
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
-use parking_lot::Mutex;
-
-pub use self::email::ascii_address;
-pub use self::failure::Failure;
 use holdfast_base::types::{MessageId, SessionId, Time};
-use holdfast_conversation::session::event::{CallOutcome, TargetId, TargetKind};
-use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_domain::session::event::{CallOutcome, TargetId, TargetKind};
+use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use holdfast_shard_api::api::outbound::{ActionCall, Answer, Download, OutboundPort, Request};
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::status::StatusCell;
+use parking_lot::Mutex;
 
+pub use self::email::ascii_address;
+pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
 use self::retry::Destination;

@@ -1,8 +1,8 @@
 //! Transcript entries as plain text, for readers that cannot show structure: email and language models. Adds
 //! no words, so the result is in the conversation's language.
 
-use holdfast_conversation::session::content::{Item, Rich};
-use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry};
+use holdfast_domain::session::content::{Item, Rich};
+use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 
 /// The entry's text, followed by a line for each part of a structured message that the text does not mention.
 pub(super) fn plain_text(entry: &TranscriptEntry) -> String {

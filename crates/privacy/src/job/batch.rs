@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::contact::ContactErasure;
-use holdfast_conversation::session::Rejection;
+use holdfast_domain::contact::ContactErasure;
+use holdfast_domain::session::Rejection;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::supplied::supplied_by;
 use holdfast_store::metrics;

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::{DeliveryTarget, Event, EventKind, TargetKind};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::email;
+use holdfast_domain::session::event::{DeliveryTarget, Event, EventKind, TargetKind};
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_store::store::addresses::{event_id, is_channel_id, message_id};
 use holdfast_store::store::contacts::Hasher;

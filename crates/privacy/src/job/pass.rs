@@ -1,7 +1,7 @@
 //! Finds expired conversations, contacts and agents' days, and erases them.
 
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
-use holdfast_conversation::session::RecordState;
+use holdfast_domain::session::RecordState;
 use holdfast_shard_api::history::records::next_month as next_record_month;
 use holdfast_shard_api::history::related::Relation;
 use holdfast_store::store::codec::decode_agent;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use holdfast_store::metrics;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::WriteRejection;

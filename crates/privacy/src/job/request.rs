@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
 use holdfast_config::center::write_duration;
-use holdfast_conversation::contact::{Contact, EntryId};
+use holdfast_domain::contact::{Contact, EntryId};
 use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::status::Phase;
 

@@ -5,9 +5,8 @@ mod transfer;
 
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use holdfast_store::store::rows::WriteRejection;
-
 pub use transfer::{Restore, Restored};
 
 use crate::api::{Erasure, ErasureCertificate, ErasurePage, ErasureStatus, NewErasure};

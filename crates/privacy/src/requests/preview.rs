@@ -8,9 +8,9 @@ use holdfast_config::center::flow::answers;
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::integrations::BotProtocol;
 use holdfast_config::center::{Center, Service};
-use holdfast_conversation::contact::provenance::Supplied;
-use holdfast_conversation::contact::{Contact, limits};
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::{Contact, limits};
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 

@@ -1,7 +1,7 @@
 //! Exports holds and requests, and restores them after a backup was restored or in another store.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::{EntryId, limits};
+use holdfast_domain::contact::{EntryId, limits};
 
 use super::preview::INTEGRATIONS_MAX;
 use super::{CONVERSATIONS_MAX, Request, RequestTarget, Status};

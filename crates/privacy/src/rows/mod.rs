@@ -24,10 +24,9 @@ use bytes::Bytes;
 use holdfast_base::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
 use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{self, Slice, Swap, Table, WriteError};
-
 pub use request::{Place, Request, RequestTarget, SessionList, Status};
 pub use rule::{FinishedMonth, Pending, Rule, Scope};
 pub use state::{BatchEntry, Cause, Hold, HoldChange, HoldTarget, OpenRequest, Pass, State, Subject};

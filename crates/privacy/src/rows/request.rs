@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{ContactId, SessionId, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 
 use super::{Key, get_ids, get_sessions, put_ids, put_sessions};
 

@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 
 use super::{Place, get_sessions, put_sessions};
 

@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering::SeqCst;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::contact::Change;
+use holdfast_domain::contact::Change;
 use holdfast_privacy::api::ErasureStatus::{Complete, Partial, Running};
 use holdfast_privacy::api::NewErasure;
 use holdfast_privacy::{JobEvent, PrivacyError};

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, JournalId, MessageId};
 use holdfast_config::center::{Source, parse};
-use holdfast_conversation::agent::event::AgentAct;
+use holdfast_domain::agent::event::AgentAct;
 use holdfast_privacy::api::{RetentionEstimate, RetentionKind};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
 use holdfast_shard_api::api::StaffRouter;

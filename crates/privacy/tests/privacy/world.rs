@@ -3,15 +3,16 @@
 use std::collections::BTreeSet;
 use std::future::ready;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::{AbortHandle, abortable};
 use holdfast_base::types::{ContactId, JournalId, MessageId, PartyId, SessionId, Time};
-use holdfast_conversation::contact::{Change, ChangeRequest};
-use holdfast_conversation::session::event::{Actor, SessionInit};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::contact::{Change, ChangeRequest};
+use holdfast_domain::session::event::{Actor, SessionInit};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_privacy::api::{Erasure, ErasureStatus, NewErasure, NewLegalHold, PlacedHold, RetentionPass};
 use holdfast_privacy::certificate::{self, Statement};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob, Requester};

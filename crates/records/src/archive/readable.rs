@@ -1,8 +1,8 @@
 //! The readable copy of an entry's data, for people and other programs. An import ignores it.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::contact::{Item, Note, Profile};
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::contact::{Item, Note, Profile};
+use holdfast_domain::session::event::Event;
 use holdfast_store::store::codec::decode_event;
 use serde_json::{Value, json};
 

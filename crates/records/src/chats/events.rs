@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
-use holdfast_conversation::contact::{IdentifierKind, NAME_ATTRIBUTE};
-use holdfast_conversation::session::event::{
+use holdfast_domain::contact::{IdentifierKind, NAME_ATTRIBUTE};
+use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party, Reopened,
 };
 use holdfast_spreadsheet::shorten;

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use holdfast_base::types::{AgentId, SessionId};
-use holdfast_conversation::contact::SharedNumbers;
+use holdfast_domain::contact::SharedNumbers;
 use holdfast_spreadsheet::shorten;
 
 use self::events::Part;

@@ -7,7 +7,7 @@ use futures_util::StreamExt as _;
 use futures_util::stream::FuturesOrdered;
 use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::session::event::EventKind;
 
 use super::{Node, Observer, TransferError};
 use crate::ImportedRecord;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Party,
     Reopened, ReservationCommand, SessionInit, StopReason,
 };

@@ -14,8 +14,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use holdfast_conversation::contact::{Doubt, IdentifierKind, SharedNumbers};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::contact::{Doubt, IdentifierKind, SharedNumbers};
+use holdfast_domain::session::event::EventKind;
 use holdfast_text::normalize::fold;
 use sha2::{Digest as _, Sha256};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, Reading};
+use holdfast_domain::contact::{IdentifierKind, InvalidIdentifier, Reading};
 use holdfast_text::normalize::{line, lines};
 
 use super::{Dropped, Summary};

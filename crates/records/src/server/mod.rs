@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::session::event::EventKind;
 use holdfast_privacy::{Privacy, PrivacyError};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
 use holdfast_shard_api::api::{BoxFuture, RequestError, StaffRouter};

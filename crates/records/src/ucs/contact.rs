@@ -1,6 +1,6 @@
 //! The userdata keys that describe the customer.
 
-use holdfast_conversation::contact::{IdentifierKind, NAME_ATTRIBUTE};
+use holdfast_domain::contact::{IdentifierKind, NAME_ATTRIBUTE};
 
 use super::Summary;
 use crate::convert::userdata::{Items, attribute};

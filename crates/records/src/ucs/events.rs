@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
-use holdfast_conversation::contact::is_placeholder;
-use holdfast_conversation::session::event::{
+use holdfast_domain::contact::is_placeholder;
+use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party,
 };
 use holdfast_text::normalize::lines;

@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
 
 use holdfast_base::types::{AgentId, SessionId};
-use holdfast_conversation::contact::SharedNumbers;
+use holdfast_domain::contact::SharedNumbers;
 use holdfast_spreadsheet::{Encoding, SheetError};
 
 pub use self::source::read_agents;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, SessionInit, StopReason};
+use holdfast_domain::session::event::{Actor, Event, EventKind, SessionInit, StopReason};
 use holdfast_records::archive::{
     Archive, ArchiveError, ArchiveWriter, FileName, Filter, Origin, read_conversations,
 };

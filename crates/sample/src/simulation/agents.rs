@@ -2,8 +2,8 @@
 
 use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
 use holdfast_config::center::{self, Center, StaffRole};
-use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
-use holdfast_conversation::agent::{AgentDay, AgentReceipt, CarriedOver, DevicePresence};
+use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use holdfast_domain::agent::{AgentDay, AgentReceipt, CarriedOver, DevicePresence};
 use holdfast_store::store::codec::encode_agent_event;
 
 use super::{Simulation, Task};

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, JournalId, PartyId, ReservationId, SessionId};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Pull, SessionInit,
     TagChange, Target,
 };
-use holdfast_conversation::session::input::{Act, BotAct, Input};
-use holdfast_conversation::session::{Effect, OutboundId, Phase, Presence, Session};
+use holdfast_domain::session::input::{Act, BotAct, Input};
+use holdfast_domain::session::{Effect, OutboundId, Phase, Presence, Session};
 
 use super::sessions::Chat;
 use super::{ChatTask, Simulation, Task};

@@ -1,8 +1,8 @@
 //! Offers waiting conversations to free agents, who accept, decline or miss them.
 
 use holdfast_base::types::{ReservationId, Terms, Time};
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::session::input::{FromAgent, Input};
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::session::input::{FromAgent, Input};
 
 use super::sessions::Chat;
 use super::{ChatTask, Simulation, Task};

@@ -4,11 +4,11 @@
 use holdfast_base::types::routing::RoutingRequest;
 use holdfast_base::types::{MessageId, Previous, Time};
 use holdfast_config::center::Service;
-use holdfast_conversation::agent::AgentReceipt;
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
-use holdfast_conversation::session::input::{Act, ActRequest, Input, ReservationReply};
-use holdfast_conversation::session::{DecisionContext, Effect, Presence, Session};
+use holdfast_domain::agent::AgentReceipt;
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
+use holdfast_domain::session::input::{Act, ActRequest, Input, ReservationReply};
+use holdfast_domain::session::{DecisionContext, Effect, Presence, Session};
 use holdfast_store::store::codec::encode_event;
 use holdfast_text::masking::Masks;
 

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
-use holdfast_conversation::agent::event::{AgentAct, AgentEventKind};
-use holdfast_conversation::session::event::{CloseReason, Event, EventKind, OfferEnd};
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::agent::event::{AgentAct, AgentEventKind};
+use holdfast_domain::session::event::{CloseReason, Event, EventKind, OfferEnd};
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::history::records::month as record_month;

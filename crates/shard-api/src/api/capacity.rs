@@ -8,10 +8,10 @@
 //! here, because a retry of the same request may be about to use it.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::agent::event::Pull;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{CapacityDemand, PullReservation};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::agent::event::Pull;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{CapacityDemand, PullReservation};
+use holdfast_domain::session::input::{Act, ActRequest};
 
 use super::request::Request;
 use super::{Principal, Receipt, RequestError, SessionRouter};

@@ -1,6 +1,6 @@
 //! Requests to the contact directory: how they reach it, and how they fail.
 
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     ContactErased, ContactError, ContactRequest, Identification, Outcome, Written,
 };
 use holdfast_store::runtime::oneshot;

@@ -1,6 +1,6 @@
 //! Applies to a summary the address that staff corrected after the conversation had stopped.
 
-use holdfast_conversation::session::{RecordState, Session, WRONG_ADDRESS, address_hash};
+use holdfast_domain::session::{RecordState, Session, WRONG_ADDRESS, address_hash};
 
 use super::Summary;
 

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use holdfast_base::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
-use holdfast_conversation::agent::AgentRejection;
-use holdfast_conversation::agent::event::{AgentAct, AgentInput};
-use holdfast_conversation::session::input::{ActRequest, FromAgent, ReservationReply};
+use holdfast_domain::agent::AgentRejection;
+use holdfast_domain::agent::event::{AgentAct, AgentInput};
+use holdfast_domain::session::input::{ActRequest, FromAgent, ReservationReply};
 use holdfast_routing::WaitReport;
 use holdfast_store::runtime::oneshot;
 use holdfast_store::store::erasure::Marker;

@@ -33,21 +33,20 @@ use holdfast_base::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq
 pub use holdfast_config::center::version::Document;
 use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, FilesSent, Person, StaffRole};
-use holdfast_conversation::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
-use holdfast_conversation::contact::{ChangeRequest, ContactRequest, Written};
-use holdfast_conversation::session::RecordState;
-use holdfast_conversation::session::event::{Actor, Event};
-use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
+use holdfast_domain::contact::{ChangeRequest, ContactRequest, Written};
+use holdfast_domain::session::RecordState;
+use holdfast_domain::session::event::{Actor, Event};
+#[doc(inline)]
+pub use holdfast_domain::session::idempotency::Receipt;
+use holdfast_domain::session::input::ActRequest;
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_store::runtime::watch;
 use holdfast_store::store::contacts::ContactReader;
 pub use holdfast_store::store::rows::BoxFuture;
 pub use mailbox::{Mailbox, MailboxMeter};
 use request::{Request, Response};
 pub use staffing::AgentSummary;
-
-#[doc(inline)]
-pub use holdfast_conversation::session::idempotency::Receipt;
 
 /// Why a request failed.
 #[rustfmt::skip]
@@ -61,7 +60,7 @@ pub enum RequestError {
     /// The agent's journal rejected the request, and nothing was stored.
     #[error(transparent)]
     #[peer(2)]
-    AgentRejected(#[peer(2)] #[from] holdfast_conversation::agent::AgentRejection),
+    AgentRejected(#[peer(2)] #[from] holdfast_domain::agent::AgentRejection),
     /// No response arrived within the deadline. The change may already be stored, may be stored later, or may
     /// never be stored.
     #[error("outcome unknown; retry with the same id")]
@@ -172,7 +171,7 @@ pub struct EventPage {
     pub next: Seq,
     /// Whether events after `next` are published.
     pub more: bool,
-    pub phase: holdfast_conversation::session::Phase,
+    pub phase: holdfast_domain::session::Phase,
     /// The parties that the reader may know about. For a
     /// former party, staff get the name only if it appears in this page or in the session's latest events.
     pub voices: Vec<PartyInfo>,
@@ -181,9 +180,9 @@ pub struct EventPage {
 /// The state of a session, filtered for one reader.
 #[derive(Clone, Redacted, PartialEq)]
 pub struct Summary {
-    pub head: holdfast_conversation::session::Head,
+    pub head: holdfast_domain::session::Head,
     /// The parties that are in the session and that the reader may see.
-    pub parties: Vec<holdfast_conversation::session::event::Party>,
+    pub parties: Vec<holdfast_domain::session::event::Party>,
     /// The last published event.
     pub seq: Seq,
     /// Details such as the assigned agent and the open consults. Only staff receive this field, and nodes of
@@ -205,12 +204,12 @@ pub struct Summary {
     pub asks: bool,
     /// How the customer will get a reply. This field is set only while the chat is open.
     #[show]
-    pub reply: Option<holdfast_conversation::session::ReplyOutlook>,
+    pub reply: Option<holdfast_domain::session::ReplyOutlook>,
     /// The customer details that are needed to continue this conversation in a new conversation. Only staff
     /// receive this field, and only once the chat has closed.
     #[show]
-    pub recipient: Option<holdfast_conversation::session::Recipient>,
-    /// The [`holdfast_conversation::session::address_hash`] of the customer's email address.
+    pub recipient: Option<holdfast_domain::session::Recipient>,
+    /// The [`holdfast_domain::session::address_hash`] of the customer's email address.
     pub address_hash: Option<u64>,
     /// The precomputed [`Self::identity_hash`]. Edges receive this hash instead of the identity. Nodes of
     /// earlier releases do not send this field.
@@ -266,7 +265,7 @@ pub struct RecordQuery {
 /// One page of records, newest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RecordPage {
-    pub heads: Vec<(SessionId, holdfast_conversation::session::Head)>,
+    pub heads: Vec<(SessionId, holdfast_domain::session::Head)>,
     /// The cursor with which to request the next page.
     pub cursor: Option<String>,
 }

@@ -7,12 +7,10 @@ use std::time::Duration;
 
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::ActionRequest;
-use holdfast_conversation::session::event::{
-    Actor, CallOutcome, DeliveryReason, MediaRef, TargetId, TargetKind,
-};
-use holdfast_conversation::session::input::BotAct;
-use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_domain::session::ActionRequest;
+use holdfast_domain::session::event::{Actor, CallOutcome, DeliveryReason, MediaRef, TargetId, TargetKind};
+use holdfast_domain::session::input::BotAct;
+use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_store::store::rows::BoxFuture;
 
 use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};

@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Role, SessionId, Time};
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::session::event::DeadlineKind;
-use holdfast_conversation::session::{Phase, Session};
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::session::event::DeadlineKind;
+use holdfast_domain::session::{Phase, Session};
 use holdfast_store::runtime::watch;
 use holdfast_store::store::journal::Epoch;
 use parking_lot::Mutex;

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{AgentId, PartyId};
 use holdfast_config::center::StaffRole;
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 
 use super::Principal;
 

@@ -27,7 +27,7 @@ pub struct QueueStats {
     queues: RwLock<BTreeMap<String, QueueStatus>>,
 }
 
-impl holdfast_conversation::session::Queues for QueueStats {
+impl holdfast_domain::session::Queues for QueueStats {
     fn queue(&self, name: &str) -> (u32, bool) {
         let now = self.queue(name);
         (now.waiting, now.staffed)

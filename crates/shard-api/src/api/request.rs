@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Peer, Row, Writer};
 use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::contact::{ContactRequest, Outcome};
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::contact::{ContactRequest, Outcome};
+use holdfast_domain::session::input::ActRequest;
 use holdfast_routing::WaitReport;
 use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::journal::Epoch;

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, SessionId};
-use holdfast_conversation::agent::event::{ExternalWork, Held};
-use holdfast_conversation::agent::{AgentRejection, Load};
-use holdfast_conversation::session::event::SendHistory;
-use holdfast_conversation::session::{Level, OpenConsult, Reader, Session};
+use holdfast_domain::agent::event::{ExternalWork, Held};
+use holdfast_domain::agent::{AgentRejection, Load};
+use holdfast_domain::session::event::SendHistory;
+use holdfast_domain::session::{Level, OpenConsult, Reader, Session};
 
 /// The part of a summary that is only for staff.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

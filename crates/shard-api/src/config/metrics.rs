@@ -1,7 +1,7 @@
 //! The metrics whose labels come from the configuration.
 
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::TargetKind;
+use holdfast_domain::session::event::TargetKind;
 
 /// Exports the counters that alerts use at zero, before anything is counted. Prometheus does not treat the
 /// first sample of a series as an increase, so an alert would otherwise miss the first burst of failures.

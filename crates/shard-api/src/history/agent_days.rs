@@ -4,7 +4,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
-use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind};
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind};
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::journal::adopt::{Read, Verdict, adopt};
 use holdfast_store::store::reading::Proof;

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, MessageId, Seq};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{ChannelEvent, Event};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{ChannelEvent, Event};
 use holdfast_store::store::journal::epoch_start::Chain;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{ReadError, Rows};

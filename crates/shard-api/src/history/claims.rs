@@ -2,7 +2,7 @@
 //! these lists, so a claim opens no contact.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::Identifier;
+use holdfast_domain::contact::Identifier;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows};
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
 

@@ -22,4 +22,4 @@ pub mod scan;
 pub mod threads;
 pub mod workbins;
 
-pub use holdfast_conversation::session::idempotency;
+pub use holdfast_domain::session::idempotency;

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, Seq};
-use holdfast_conversation::session::event::{Actor, Event};
-use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::redaction::Redactions;
+use holdfast_domain::session::event::{Actor, Event};
+use holdfast_domain::session::input::ActRequest;
+use holdfast_domain::session::redaction::Redactions;
 use holdfast_store::store::codec;
 use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::journal::adopt::Read;
@@ -42,7 +42,7 @@ impl Wanted<'_> {
 
 /// What an agent's daily journal inherits from the previous day's journal: the reservations that were still
 /// open, and unfinished work in other systems.
-pub type HeldBefore = holdfast_conversation::agent::CarriedOver;
+pub type HeldBefore = holdfast_domain::agent::CarriedOver;
 
 /// The result of reading a journal.
 pub enum Opened {

@@ -4,8 +4,8 @@
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::{Head, RecordState, Undelivered};
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::{Head, RecordState, Undelivered};
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::erasure::ERASED;
 use holdfast_store::store::journal::record::{self, index_key, index_partition};

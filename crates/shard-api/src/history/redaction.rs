@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_conversation::session::event::{Event, HtmlOmitted, MessageRedacted};
-use holdfast_conversation::session::redaction::Redactions;
+use holdfast_domain::session::event::{Event, HtmlOmitted, MessageRedacted};
+use holdfast_domain::session::redaction::Redactions;
 use holdfast_store::store::codec;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::record::{RecordHead, rewrite_part};

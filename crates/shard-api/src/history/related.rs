@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_store::store::contacts::{ContactReader, Hasher};
 use holdfast_store::store::rows::{ReadError, Rows};
 

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::redaction::Redactions;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::redaction::Redactions;
 use holdfast_store::store::codec::decode_event;
 use holdfast_store::store::reading::{Proof, proof};
 use holdfast_store::store::rows::Rows;

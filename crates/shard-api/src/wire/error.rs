@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::{Decoded, Keys, Peer, Row, nested};
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::Rejection;
+use holdfast_domain::session::Rejection;
 use holdfast_store::store::journal::Epoch;
 
 use super::{Fields, KIND, Writer};

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Keys, Peer, Redacted, Row};
 use holdfast_base::types::{AgentId, PartyId, Seq, SessionId};
-use holdfast_conversation::agent::event::{AgentEvent, WorkbinAlert};
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::agent::event::{AgentEvent, WorkbinAlert};
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::input::ActRequest;
 use holdfast_store::store::codec::{decode_agent_event, decode_event, encode_agent_event, encode_event};
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};

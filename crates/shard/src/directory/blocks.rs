@@ -1,7 +1,7 @@
 //! Blocks the contact of a conversation, or lifts its block. A retry sets the same state again.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::contact::{ContactError, SessionFacts, Written};
+use holdfast_domain::contact::{ContactError, SessionFacts, Written};
 
 use super::{Attempt, Directory};
 

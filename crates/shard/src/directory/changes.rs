@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Peer, Writer};
 use holdfast_base::types::{ContactId, Seq};
-use holdfast_conversation::contact::scope::Scope;
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::scope::Scope;
+use holdfast_domain::contact::{
     Applied, Change, ChangeRequest, Contact, ContactError, Edit, EntryId, Identifier, Item, NewItem, Note,
     Profile, Written, edit, limits, merge,
 };

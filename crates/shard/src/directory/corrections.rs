@@ -1,9 +1,9 @@
 //! Separates two people's conversations when the mistyped identifier that joined them is corrected.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::coincidence::{StatedBy, is_stranger};
-use holdfast_conversation::contact::provenance::Supplied;
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::coincidence::{StatedBy, is_stranger};
+use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::{
     Contact, ContactError, Edit, Identifier, IdentifierKind, Identify, Link, Policy, Profile, SessionFacts,
     Written, edit, matching,
 };

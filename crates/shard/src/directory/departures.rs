@@ -1,10 +1,10 @@
 //! Moves a conversation to another contact, or withdraws its values before it is erased.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::provenance::Supplied;
-use holdfast_conversation::contact::scope::Scope;
-use holdfast_conversation::contact::withdrawal::Withdrawn;
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::scope::Scope;
+use holdfast_domain::contact::withdrawal::Withdrawn;
+use holdfast_domain::contact::{
     Applied, Contact, ContactError, EntryId, Identifier, Link, Note, Profile, SessionFacts, Written, matching,
 };
 use holdfast_store::store::contacts::rows;

@@ -2,7 +2,7 @@
 //! merges, so that its id is never reused and a repeated request finds every member and history row.
 
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Contact, ContactErased, ContactErasure, ContactError, EntryId, Link, SessionFacts,
 };
 use holdfast_store::store::changes::{self, Change, ChangeState};

@@ -1,9 +1,9 @@
-//! Stores profiles, notes, items and links from another store. [`holdfast_conversation::contact::import`] decides what a
+//! Stores profiles, notes, items and links from another store. [`holdfast_domain::contact::import`] decides what a
 //! repeated import may replace.
 
 use holdfast_base::types::{ContactId, SessionId, Time};
-use holdfast_conversation::contact::import::{ContactImport, ContactImported, ProfileImport};
-use holdfast_conversation::contact::{Item, Link, scope};
+use holdfast_domain::contact::import::{ContactImport, ContactImported, ProfileImport};
+use holdfast_domain::contact::{Item, Link, scope};
 use holdfast_store::store::contacts::rows;
 
 use super::{Attempt, Directory};

@@ -1,8 +1,8 @@
 //! Adds what a conversation learned after it was linked: a name from its channel, or a typed identifier,
 //! which replaces its earlier one of that kind.
 
-use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::{Contact, Link, SessionFacts};
+use holdfast_domain::contact::provenance::{Supplied, Visit};
+use holdfast_domain::contact::{Contact, Link, SessionFacts};
 
 use super::{Attempt, Directory};
 

@@ -1,13 +1,13 @@
 //! Links a conversation to its contact, by its identifiers or at the request of staff.
 
 use holdfast_base::types::{AgentId, ContactId, Disclosure, Previous, SessionId};
-use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::scope::{self, Scope};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::provenance::{Supplied, Visit};
+use holdfast_domain::contact::scope::{self, Scope};
+use holdfast_domain::contact::{
     Applied, Contact, Identification, IdentifierKind, Identify, Link, Profile, SessionFacts, SharedNumbers,
     limits,
 };
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::selection::Selection;

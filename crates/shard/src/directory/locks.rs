@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::{Contact, ContactError, Identifier};
+use holdfast_domain::contact::{Contact, ContactError, Identifier};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::{Attempt, Directory};

@@ -46,7 +46,7 @@ use std::task::Poll;
 use futures_util::future::join3;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::{ContactErased, ContactError, ContactRequest, Outcome};
+use holdfast_domain::contact::{ContactErased, ContactError, ContactRequest, Outcome};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::ToDirectory;
 use holdfast_store::runtime::mpsc;

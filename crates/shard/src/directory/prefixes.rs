@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{ContactId, Time};
-use holdfast_conversation::contact::Profile;
+use holdfast_domain::contact::Profile;
 use holdfast_store::store::contacts::prefixes::Progress;
 use holdfast_store::store::rows::Mutation;
 

@@ -2,10 +2,10 @@
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::coincidence::{StatedBy, is_stranger};
-use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::scope::Scope;
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::coincidence::{StatedBy, is_stranger};
+use holdfast_domain::contact::provenance::{Supplied, Visit};
+use holdfast_domain::contact::scope::Scope;
+use holdfast_domain::contact::{
     Applied, Contact, ContactError, Decision, Identifier, Profile, SessionFacts, disclosure, limits, matching,
 };
 

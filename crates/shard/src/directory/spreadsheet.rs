@@ -1,6 +1,6 @@
 //! Applies one row of a spreadsheet import.
 
-use holdfast_conversation::contact::{Applied, ContactError, ContactRow, Decision, Written};
+use holdfast_domain::contact::{Applied, ContactError, ContactRow, Decision, Written};
 
 use super::changes::is_retry;
 use super::{Attempt, Directory};

@@ -2,10 +2,10 @@
 //! later exports and erasures still cover it.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::provenance::Supplied;
-use holdfast_conversation::contact::scope::Scope;
-use holdfast_conversation::contact::withdrawal::Departure;
-use holdfast_conversation::contact::{Contact, ContactErasure, Identifier, Link, Profile, SessionFacts};
+use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::scope::Scope;
+use holdfast_domain::contact::withdrawal::Departure;
+use holdfast_domain::contact::{Contact, ContactErasure, Identifier, Link, Profile, SessionFacts};
 use holdfast_store::store::contacts::HistoryRow;
 
 use super::selection::Selection;

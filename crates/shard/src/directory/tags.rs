@@ -1,9 +1,9 @@
 //! Applies edits and a flow's tags, and records whom the new values describe.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::disclosure::TagSource;
-use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::{Contact, ContactTags, Edit, edit};
+use holdfast_domain::contact::disclosure::TagSource;
+use holdfast_domain::contact::provenance::{Supplied, Visit};
+use holdfast_domain::contact::{Contact, ContactTags, Edit, edit};
 
 use super::{Attempt, Directory};
 

@@ -9,7 +9,7 @@ use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::routing::{RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
-use holdfast_conversation::agent::event::AgentInput;
+use holdfast_domain::agent::event::AgentInput;
 use holdfast_routing::{Ignored, Matchmaker, Proposal};
 use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::place;

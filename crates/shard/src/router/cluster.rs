@@ -5,12 +5,11 @@ use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::nodes::Owner;
-use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal, RequestError, SessionRouter};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal, RequestError, SessionRouter, place};
 
 use super::owner_search::OwnerSearch;
 use super::staff::{NodeRouter, Sender};
@@ -155,7 +154,7 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         device: String,
         to: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>> {
-        let principal = Principal::of(holdfast_conversation::session::event::Actor::System);
+        let principal = Principal::of(holdfast_domain::session::event::Actor::System);
         let attached = self.streams.get(&principal, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use holdfast_base::limits;
 use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, Seq, SessionId};
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::session::input::ActRequest;
 use holdfast_shard_api::api::background::import::ToImporter;
 use holdfast_shard_api::api::contacts::ToDirectory;
 use holdfast_shard_api::api::messages::{

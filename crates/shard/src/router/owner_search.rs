@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, RequestError};

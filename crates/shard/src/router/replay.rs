@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
-use holdfast_conversation::session::{Head, Reader, Rejection};
+use holdfast_domain::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
+use holdfast_domain::session::{Head, Reader, Rejection};
 use holdfast_shard_api::api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent,
 };

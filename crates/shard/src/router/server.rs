@@ -5,19 +5,19 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::api::messages::{ReplySink, ToSession};
 use holdfast_shard_api::api::nodes::{Method, NoResponse, Owner, Timeout};
 use holdfast_shard_api::api::overview::SessionFilter;
-use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Receipt, RequestError};
+use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Receipt, RequestError, place};
 use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;

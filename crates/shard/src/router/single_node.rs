@@ -7,7 +7,7 @@ use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::session::input::ActRequest;
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::request::{Request, Response};

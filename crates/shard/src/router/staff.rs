@@ -8,7 +8,7 @@ use futures_util::future::try_join_all;
 use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, Person};
-use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_domain::agent::event::AgentEvent;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
 use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
 use holdfast_shard_api::api::backlog::UnitBacklog;

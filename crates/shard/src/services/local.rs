@@ -2,22 +2,21 @@
 //! dropped if a queue is full or the network fails, and the sender resends the message later.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::Relaxed;
 
 use holdfast_base::limits;
 use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, SessionId};
-use holdfast_conversation::contact::{ContactRequest, Identification, Identify, Outcome};
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::contact::{ContactRequest, Identification, Identify, Outcome};
+use holdfast_domain::session::input::ActRequest;
 use holdfast_shard_api::api::background::import::ToImporter;
 use holdfast_shard_api::api::contacts::{DirectoryError, ToDirectory, identification};
-use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::messages::{
-    ErasureOrder, PublishedQuery, ToAgent, ToMatchmaker, ToSession, WorkerMessage,
+    ErasureOrder, PublishedQuery, Reply, ToAgent, ToMatchmaker, ToSession, WorkerMessage,
 };
 use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, RequestError, place};
-use holdfast_shard_api::api::{Principal, Receipt};
+use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError, place};
 use holdfast_store::runtime::{mpsc, oneshot, watch};
 use parking_lot::RwLock;
 

@@ -13,7 +13,7 @@ use std::time::Duration;
 use holdfast_base::types::{AgentId, PartyId, SessionId};
 use holdfast_config::center::Person;
 use holdfast_config::center::version::Provenance;
-use holdfast_conversation::session::{Head, Rejection};
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::background::erasure::ErasurePorts;
 use holdfast_shard_api::api::background::{MaintenanceJob, RecordFilter};

@@ -2,8 +2,8 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_conversation::agent::event::Stage;
-use holdfast_conversation::session::event::{EventKind, LeaveReason};
+use holdfast_domain::agent::event::Stage;
+use holdfast_domain::session::event::{EventKind, LeaveReason};
 use holdfast_shard_api::api::place;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::Rows;

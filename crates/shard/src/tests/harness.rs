@@ -9,9 +9,9 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
-use holdfast_conversation::agent::event::{AgentAct, Stage};
-use holdfast_conversation::session::event::{Actor, Event, SessionInit};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::agent::event::{AgentAct, Stage};
+use holdfast_domain::session::event::{Actor, Event, SessionInit};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
 use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::embedded::disk::Disk;

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Actor, Correction, LinkKind, Linked};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{Actor, Correction, LinkKind, Linked};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::Principal;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Options, open_at};

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use futures_util::future::join_all;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::place;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::nodes::{Method, NoResponse, Owner, Owners, Peers};
 use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, RequestError, SessionRouter as _};
 

@@ -1,7 +1,7 @@
 //! Tests a state machine that panics during replay. No real input makes `apply` panic, so test builds contain
 //! a failpoint that panics on one special message text.
 
-use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::api::RequestError;
 use holdfast_store::store::rows::embedded::disk::Disk;
 

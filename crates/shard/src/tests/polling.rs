@@ -3,8 +3,8 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{Role, Seq, SessionId};
-use holdfast_conversation::session::event::{AfterLeave, EventKind};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{AfterLeave, EventKind};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::{EventPage, PartyInfo};
 use holdfast_store::store::rows::embedded::disk::Disk;
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use futures_util::future::join_all;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::{Delivery, Mailbox};
 use holdfast_store::store::rows::embedded::disk::{Disk, SeededRng};
 

@@ -4,9 +4,8 @@
 
 use futures_util::stream::{self, StreamExt};
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
-use holdfast_conversation::session::Phase;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::{Phase, Rejection};
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{self, Options};
@@ -62,7 +61,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
                 .ask(
                     &staff("ann"),
                     id,
-                    ("l", None, Act::Leave { then: holdfast_conversation::session::event::AfterLeave::Keep }),
+                    ("l", None, Act::Leave { then: holdfast_domain::session::event::AfterLeave::Keep }),
                 )
                 .await,
         );

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, Audience, MessageId, SessionId};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{AfterLeave, Event};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{AfterLeave, Event};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::Summary;
 use holdfast_store::store::rows::embedded::disk::{Disk, SeededRng};
 

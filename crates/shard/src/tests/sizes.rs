@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId};
-use holdfast_conversation::session::event::Notice;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::Notice;
+use holdfast_domain::session::input::Act;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
 

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, Time, Via};
-use holdfast_conversation::agent::AgentDraft;
-use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::session::event::{Event, EventKind, OfferEnd, StepState, TargetRemoval};
-use holdfast_conversation::session::{Draft, Session};
+use holdfast_domain::agent::AgentDraft;
+use holdfast_domain::agent::event::AgentEvent;
+use holdfast_domain::session::event::{Event, EventKind, OfferEnd, StepState, TargetRemoval};
+use holdfast_domain::session::{Draft, Session};
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::adopt::extend;
 use holdfast_store::store::journal::checkpoint::Checkpoint;

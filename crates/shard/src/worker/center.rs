@@ -3,11 +3,11 @@
 
 use holdfast_base::types::{Audience, MessageId, Role};
 use holdfast_config::center::{Agent, Center, StaffRole};
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::{Actor, AfterLeave, Notice};
-use holdfast_conversation::session::input::{Act, FromAgent};
-use holdfast_conversation::session::{DecisionContext, Session};
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::{Actor, AfterLeave, Notice};
+use holdfast_domain::session::input::{Act, FromAgent};
+use holdfast_domain::session::{DecisionContext, Session};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
 use holdfast_shard_api::config::centers::Place;
 
@@ -106,11 +106,8 @@ impl Worker {
 }
 
 /// Logs and counts the configured templates that failed during a decision.
-pub(super) fn report_template_failures(
-    session: &Session,
-    decision: &holdfast_conversation::session::Decision,
-) {
-    for holdfast_conversation::session::TemplateFailure { template, error } in &decision.template_failures {
+pub(super) fn report_template_failures(session: &Session, decision: &holdfast_domain::session::Decision) {
+    for holdfast_domain::session::TemplateFailure { template, error } in &decision.template_failures {
         holdfast_store::metrics::shard().template_failures.with_label_values(&["flow"]).inc();
         tracing::warn!(session = %session.id(), %template, %error, "a template failed");
     }

@@ -1,8 +1,8 @@
 //! Counts the results of invitations to consults and conferences.
 
 use holdfast_base::types::ConsultMode;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{ConsultEnd, EventKind};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{ConsultEnd, EventKind};
 
 /// Counts an event that settles an invitation. Call it before the event is applied.
 pub(super) fn record(session: &Session, event: &EventKind) {

@@ -5,9 +5,9 @@
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{Actor, EventKind};
-use holdfast_conversation::session::input::ReservationReply;
-use holdfast_conversation::session::{Presence, Rejection, Session};
+use holdfast_domain::session::event::{Actor, EventKind};
+use holdfast_domain::session::input::ReservationReply;
+use holdfast_domain::session::{Presence, Rejection, Session};
 use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::{Delivery, RequestError};
 use holdfast_store::store::journal::lists::ListPosition;

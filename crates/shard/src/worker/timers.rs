@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::Time;
-use holdfast_conversation::session::DecisionContext;
+use holdfast_domain::session::DecisionContext;
 
 use super::Worker;
 use super::journal::{Journals, Machine, OpenJournal};

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::{DEFERRED, Deferral, Phase, Session};
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::{DEFERRED, Deferral, Phase, Session};
 
 fn is_live(session: &Session) -> bool {
     session.deferral().is_none() && !session.is_on_email()

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_base::limits::AGENT_DAY_MAX;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Stage};
-use holdfast_conversation::agent::{AgentDay, Load, NO_ANSWER};
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Stage};
+use holdfast_domain::agent::{AgentDay, Load, NO_ANSWER};
 use holdfast_reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 use super::{AgentDaySummary, Aggregate, NONE, OTHER, Summary};

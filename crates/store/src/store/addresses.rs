@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_config::center::messaging::ChannelKind;
-use holdfast_conversation::contact::ChannelAddress;
+use holdfast_domain::contact::ChannelAddress;
 
 use crate::store::contacts::Hasher;
 use crate::store::reading;

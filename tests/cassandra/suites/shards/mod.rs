@@ -6,8 +6,8 @@ pub mod harness;
 use std::time::{Duration, Instant};
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_conversation::session::Phase;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::Phase;
+use holdfast_domain::session::input::Act;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::api::RequestError;
 use holdfast_store::store::reading;

@@ -5,7 +5,7 @@ use std::path::Path;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
+use holdfast_domain::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
 use holdfast_records::ImportedRecord;
 use holdfast_records::archive::{ArchiveWriter, Origin};
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use holdfast_base::types::routing::{Preference, Requirements};
 use holdfast_base::types::{AgentId, Audience, Seq, SessionId, Time};
-use holdfast_conversation::session::Phase;
-use holdfast_conversation::session::event::{Actor, Event, EventKind};
+use holdfast_domain::session::Phase;
+use holdfast_domain::session::event::{Actor, Event, EventKind};
 use holdfast_shard::router::edge::PeerRights;
 use holdfast_shard_api::api::request::Response;
 use holdfast_shard_api::api::{Delivery, EventPage};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::input::BotAct;
+use holdfast_domain::session::input::BotAct;
 use holdfast_outbound::outbound::Failure;
 use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa};
 use holdfast_shard_api::api::outbound::Answer;

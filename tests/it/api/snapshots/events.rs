@@ -2,7 +2,7 @@
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Notice,
     OfferEnd, Party, SessionInit, StopReason, UnknownEvent,
 };

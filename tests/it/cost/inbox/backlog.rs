@@ -7,7 +7,7 @@ use futures_util::{StreamExt as _, stream};
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
-use holdfast_conversation::session::{Excerpt, Head, Inbox, Mark, ParkStage, Parking, Preview, RecordState};
+use holdfast_domain::session::{Excerpt, Head, Inbox, Mark, ParkStage, Parking, Preview, RecordState};
 use holdfast_shard_api::history::records::month as record_month;
 use holdfast_shard_api::history::workbins::{Hint as ListHint, rows as dated_workbin_rows};
 use holdfast_store::runtime::SystemRuntime;

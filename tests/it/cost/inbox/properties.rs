@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_conversation::session::event::{Actor, EventKind};
+use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_shard_api::api::Principal;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::store::rows::Table;

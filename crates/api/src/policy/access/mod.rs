@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_config::center::{Center, StaffRole};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::enums;
 use holdfast_shard_api::api::Principal;
 use holdfast_shard_api::config::passwords::password_mark;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::enums::SessionState;
 use holdfast_outbound::json::frames::BoardPart;
 use holdfast_outbound::json::responses::Shown;

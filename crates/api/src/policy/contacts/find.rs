@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
+use holdfast_domain::contact::{Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_store::store::contacts::ContactReader;
 
@@ -26,7 +26,7 @@ pub async fn find_contacts(
     center: &Center,
     params: &Params,
     units: &[String],
-) -> Result<Vec<holdfast_conversation::contact::Contact>, Problem> {
+) -> Result<Vec<holdfast_domain::contact::Contact>, Problem> {
     let (kind, term) = search_term(params)?;
     let mut identifiers = typed_identifiers(center, kind, term);
     if kind.is_none() {

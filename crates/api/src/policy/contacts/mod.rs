@@ -13,13 +13,13 @@ use axum::http::request::Parts;
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::types::{ContactId, MessageId, Seq, SessionId};
 use holdfast_config::center::{Center, meant};
-use holdfast_conversation::contact::scope::readable_units;
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::scope::readable_units;
+use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, Note, Written,
 };
-use holdfast_conversation::session::event::{Actor, Identified};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{RecordState, Rejection};
+use holdfast_domain::session::event::{Actor, Identified};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{RecordState, Rejection};
 use holdfast_indexer::{Kind, Search};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::contact::{self, Identifier};
+use holdfast_domain::contact::{self, Identifier};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

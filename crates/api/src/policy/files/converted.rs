@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use holdfast_base::types::{Audience, MessageId};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::files::Upload;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::Principal;

@@ -18,7 +18,7 @@ use std::sync::Arc;
 pub(crate) use forwards::remove_copies;
 use holdfast_base::types::{Role, SessionId};
 use holdfast_config::center::{FileRules, FilesSent};
-use holdfast_conversation::session::RecordState;
+use holdfast_domain::session::RecordState;
 use holdfast_outbound::files::Files;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, Summary};

@@ -11,7 +11,7 @@ use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
 use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{BoxFuture, Principal};
 use holdfast_store::runtime::mpsc;

@@ -3,10 +3,10 @@
 
 use holdfast_base::limits::CHANNEL_FILE_LINK;
 use holdfast_base::types::{Audience, MessageId, Time};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::email::SUBJECT;
-use holdfast_conversation::session::event::{Actor, StartOnChannel};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::email::SUBJECT;
+use holdfast_domain::session::event::{Actor, StartOnChannel};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::files::FileCopy;
 use holdfast_shard_api::api::messaging::inbound::ThreadState;
 use holdfast_shard_api::api::{Principal, RequestError};

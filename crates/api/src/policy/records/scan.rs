@@ -1,7 +1,7 @@
 //! Reads a conversation's stored events to check a filter or a text query against them.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
+use holdfast_domain::session::event::{DeadlineKind, Event, EventKind};
 use holdfast_indexer::scan_excerpts;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::{Excerpts, Query};

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use holdfast_audit::Outcome;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::flow::survey::COMMENT_KEY;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::Dimension;
 use holdfast_reports::local::{Period, Step};

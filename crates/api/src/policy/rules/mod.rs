@@ -3,15 +3,16 @@
 
 mod table;
 
-use self::table::Column;
-pub use self::table::{Permission, Reach};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, StaffRole};
-use holdfast_conversation::contact::Policy;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::contact::Policy;
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
+
+use self::table::Column;
+pub use self::table::{Permission, Reach};
 
 /// The attributes that can identify a customer, strongest first.
 const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];

@@ -6,7 +6,7 @@ pub(crate) mod params;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::Time;
-use holdfast_conversation::contact::{Contact, limits};
+use holdfast_domain::contact::{Contact, limits};
 use holdfast_indexer::Kind;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
@@ -14,10 +14,9 @@ use holdfast_search::{Hit, Id};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 
+pub use self::indexes::{Indexes, SearchPeers};
 use super::contacts::errors::unavailable;
 use super::{ApiState, ScopedSearch};
-
-pub use self::indexes::{Indexes, SearchPeers};
 
 /// The largest and the default page of a text search, which reads the text of every hit.
 pub(crate) const PAGE: (usize, usize) = (100, 20);

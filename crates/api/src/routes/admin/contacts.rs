@@ -2,7 +2,7 @@
 
 use axum::Json;
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::{Contact, Identifier};
+use holdfast_domain::contact::{Contact, Identifier};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::history::claims;

@@ -6,11 +6,11 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Redirect, Response};
 use holdfast_base::types::{PartyId, SessionId};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{PUSH_RECIPIENT, Rejection};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{PUSH_RECIPIENT, Rejection};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::push::{PushRegistration, ResumeLink};
 use holdfast_outbound::json::responses::Entered;

@@ -2,12 +2,12 @@
 
 use axum::http::StatusCode;
 use holdfast_base::types::{Audience, MessageId};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::email::{
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::email::{
     RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_ID,
 };
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::RequestError;
 use serde::Deserialize;

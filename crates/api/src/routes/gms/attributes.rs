@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::content::{Answer, Rich};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::session::content::{Answer, Rich};
+use holdfast_domain::session::event::EventKind;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
 use holdfast_shard_api::api::RequestError;

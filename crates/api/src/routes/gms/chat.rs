@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{PartyId, Seq, SessionId};
-use holdfast_conversation::session::Phase;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::Phase;
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::gms;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};

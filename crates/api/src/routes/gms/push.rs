@@ -1,7 +1,7 @@
 //! Turns the push keys in a GMS client's userdata into a delivery target.
 
-use holdfast_conversation::session::PUSH_WHILE_PRESENT;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::PUSH_WHILE_PRESENT;
+use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::push::{PushKind, PushRegistration};
 use holdfast_shard_api::api::RequestError;

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{AgentId, SessionId, Time};
-use holdfast_conversation::session::{FollowUpReason, RecordState};
+use holdfast_domain::session::{FollowUpReason, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::parking::Paging;

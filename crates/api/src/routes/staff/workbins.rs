@@ -7,7 +7,7 @@ use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::PAGE_RECORDS;
 use holdfast_base::types::{SessionId, WorkbinId};
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;

@@ -1,11 +1,11 @@
 //! The lines of a scene in which an agent acts. Agents always have free capacity.
 
 use holdfast_base::types::{AgentId, ConsultMode, Invitation, Purpose, ReservationId, Terms, WorkbinId};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{
     Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, Target,
 };
-use holdfast_conversation::session::input::{Act, FromAgent, Input};
+use holdfast_domain::session::input::{Act, FromAgent, Input};
 
 use super::super::scene::{pairs, time};
 use super::Play;
@@ -45,7 +45,7 @@ impl Play<'_> {
     /// Reserves capacity if the session asks for it.
     fn with_capacity(&mut self, by: &Actor, act: Act) -> Act {
         let request = self.request(by.clone(), act.clone());
-        let mut presence = holdfast_conversation::session::Presence::opened(self.now);
+        let mut presence = holdfast_domain::session::Presence::opened(self.now);
         let decided = self.session.decide(&mut presence, &request, &self.rules(), self.now);
         if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return act;

@@ -2,8 +2,8 @@
 
 use holdfast_base::types::{AgentId, ContactId, Previous, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{Actor, Identified};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{Actor, Identified};
+use holdfast_domain::session::input::Act;
 
 use super::super::scene::{Scene, pairs};
 use super::Play;

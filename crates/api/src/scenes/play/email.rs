@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::event::{
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
     SessionInit,
 };
-use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Phase, email};
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::{Phase, email};
 
 use super::super::scene::{Scene, unfold};
 use super::Play;

@@ -10,12 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, CloseReason, Event, EventKind, InboxReason, LeaveReason, Notice, SessionInit, StepState, TagScope,
 };
-use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
-use holdfast_conversation::session::outbound::OutboundRequest;
-use holdfast_conversation::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
+use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use holdfast_domain::session::outbound::OutboundRequest;
+use holdfast_domain::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
 use holdfast_outbound::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
 use holdfast_text::masking::Masks;
 use jiff::civil::DateTime;
@@ -367,8 +367,7 @@ impl<'a> Play<'a> {
             return self.link_contact(rest);
         }
         if let (Some(by), "leaves") = (self.party(speaker), verb) {
-            return self
-                .ask(by, Act::Leave { then: holdfast_conversation::session::event::AfterLeave::Keep });
+            return self.ask(by, Act::Leave { then: holdfast_domain::session::event::AfterLeave::Keep });
         }
         let (agent, _) =
             self.center.agent(speaker).ok_or_else(|| format!("unknown participant `{speaker}`"))?;

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Time};
 use holdfast_config::center::{Agent, Center, StaffRole, level};
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, StepState};
-use holdfast_conversation::session::input::{Act, BotAct};
-use holdfast_conversation::session::outbound::OutboundRequest;
-use holdfast_conversation::session::{OutboundId, Phase};
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, StepState};
+use holdfast_domain::session::input::{Act, BotAct};
+use holdfast_domain::session::outbound::OutboundRequest;
+use holdfast_domain::session::{OutboundId, Phase};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -297,7 +297,7 @@ impl Trial<'_> {
                 entry(Kind::Joined, &party.nick, "")
             }
             EventKind::Data { set, .. }
-                if set.keys().any(|key| key != holdfast_conversation::session::DEFERRED) =>
+                if set.keys().any(|key| key != holdfast_domain::session::DEFERRED) =>
             {
                 entry(Kind::Saved, "", &set.values().map(String::as_str).collect::<Vec<_>>().join(", "))
             }

@@ -1,8 +1,8 @@
 //! The request body of `conclude`.
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::event::{CompleteAs, Correction};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{CompleteAs, Correction};
+use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

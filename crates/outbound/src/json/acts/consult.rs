@@ -1,8 +1,8 @@
 //! The request bodies that start and end a consult.
 
 use holdfast_base::types::{AgentId, ConsultMode, Seq};
-use holdfast_conversation::session::event::{self, ConsultTarget};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{self, ConsultTarget};
+use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -1,8 +1,8 @@
 //! The request fields that name a template, and the socket operations on one message.
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::content::{Rich, Template};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::content::{Rich, Template};
+use holdfast_domain::session::input::Act;
 use holdfast_text::email;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -77,7 +77,7 @@ pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str,
 
 /// Parses `cc` into the list that a conversation stores.
 pub fn cc_list(typed: &[String]) -> Result<String, Problem> {
-    if typed.len() > holdfast_conversation::session::email::CC_MAX {
+    if typed.len() > holdfast_domain::session::email::CC_MAX {
         return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));
     }
     Ok(typed.iter().map(|it| email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))

@@ -9,8 +9,8 @@ pub mod tags;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
-use holdfast_conversation::session::event::{AfterLeave, Notice, Target};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{AfterLeave, Notice, Target};
+use holdfast_domain::session::input::Act;
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
 

@@ -1,8 +1,8 @@
 //! The request body that parks a conversation.
 
 use holdfast_base::types::WorkbinId;
-use holdfast_conversation::session::event::{self, OnDue};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{self, OnDue};
+use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -1,8 +1,8 @@
 //! The request body that takes a conversation without an offer.
 
 use holdfast_base::types::AgentId;
-use holdfast_conversation::session::event;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event;
+use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! The request body that changes the tags of a conversation.
 
-use holdfast_conversation::session::event::{TagChange, TagScope};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{TagChange, TagScope};
+use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

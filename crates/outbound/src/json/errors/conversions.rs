@@ -1,6 +1,6 @@
 //! Maps the errors of files, contacts, privacy and records to API errors.
 
-use holdfast_conversation::contact::ContactError;
+use holdfast_domain::contact::ContactError;
 use holdfast_privacy::PrivacyError;
 use holdfast_records::server::RecordsError;
 

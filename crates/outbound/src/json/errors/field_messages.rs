@@ -174,7 +174,7 @@ mod tests {
         use holdfast_base::limits::{
             CONTACT_BYTES, CONTACT_KEYS, CONTENT_BYTES, CONTENT_ITEMS, DATA_BYTES, DATA_KEYS,
         };
-        use holdfast_conversation::contact::limits as contact;
+        use holdfast_domain::contact::limits as contact;
         for (field, entries, bytes) in [
             ("data", DATA_KEYS, DATA_BYTES),
             ("contact", CONTACT_KEYS, CONTACT_BYTES),

@@ -4,8 +4,8 @@
 use std::borrow::Cow;
 
 use holdfast_config::center::FileRejection;
-use holdfast_conversation::agent::AgentRejection;
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::agent::AgentRejection;
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::api::RequestError;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::rejection::Rejection;
 
 use super::{Code, Problem, SPECS, markdown};
 

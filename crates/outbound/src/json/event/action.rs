@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::event::{ActionEvent, ActionStep};
+use holdfast_domain::session::event::{ActionEvent, ActionStep};
 use serde::Serialize;
 use utoipa::ToSchema;
 

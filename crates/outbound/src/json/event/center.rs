@@ -2,7 +2,7 @@
 
 use holdfast_base::types::routing::{Reasons, Requirements, Skills, Tier};
 use holdfast_base::types::{Previous, WorkbinId};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Completing, ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested,
     ConsultTarget, FollowUpResolved, Identified, InboxChanged, Linked, Parked, ReplyDeadlineMissed,
     TagChange, Unparked,

@@ -1,7 +1,7 @@
 //! The envelope of an email as JSON. The HTML has a route of its own.
 
-use holdfast_conversation::session::email::addresses;
-use holdfast_conversation::session::event::Envelope;
+use holdfast_domain::session::email::addresses;
+use holdfast_domain::session::event::Envelope;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,8 +1,8 @@
 //! Maps each kind of event to its JSON.
 
 use holdfast_base::types::{AgentId, PartyId, ReservationId, Via};
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{
     AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, Target,
 };
 

@@ -1,8 +1,8 @@
 //! The messaging events as JSON. Media locations, keys and device tokens never appear, and only staff see
 //! addresses and provider IDs.
 
-use holdfast_conversation::session::content::Template;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::content::Template;
+use holdfast_domain::session::event::{
     AttachmentFailed, AttachmentPending, DeliveryRecorded, DeliveryStatus, DeliveryTargetAdded,
     DeliveryTargetRemoved, MessageDeleted, MessageEdited, MessageMeta, MessageRedacted, OptOutChanged,
     Reaction, ResendRequested, TargetKind,
@@ -66,8 +66,7 @@ impl<'a> MessageMetaJson<'a> {
             sent_at: meta.sent_at.map(Moment),
             external: meta.external,
             email: meta.is_email(),
-            cc: holdfast_conversation::session::email::addresses(meta.cc.as_deref().unwrap_or_default())
-                .collect(),
+            cc: holdfast_domain::session::email::addresses(meta.cc.as_deref().unwrap_or_default()).collect(),
             new_text: meta.new_chars().map(|new| TextRange { start: new.start as u32, end: new.end as u32 }),
             attachment: meta.attachment.map(|seq| seq.0),
             provider_id: meta.provider_id.as_deref().filter(|_| staff),

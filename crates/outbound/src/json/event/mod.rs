@@ -12,7 +12,7 @@ mod notice;
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::event::{Actor, Event, Party};
+use holdfast_domain::session::event::{Actor, Event, Party};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! The notices of a session as JSON.
 
 use holdfast_base::types::file::FileId;
-use holdfast_conversation::session::event::Notice;
+use holdfast_domain::session::event::Notice;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use holdfast_conversation::session::content::Rich;
+use holdfast_domain::session::content::Rich;
 use serde_json::{Value, json};
 
 use super::position;

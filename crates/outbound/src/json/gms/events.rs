@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{PartyId, Role, Seq, Time};
-use holdfast_conversation::session::content::{Content, Item, Kind, Rich};
-use holdfast_conversation::session::event::{Actor, CloseReason, Event, EventKind, Notice};
+use holdfast_domain::session::content::{Content, Item, Kind, Rich};
+use holdfast_domain::session::event::{Actor, CloseReason, Event, EventKind, Notice};
 use holdfast_shard_api::api::{EventPage, PartyInfo};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -234,7 +234,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::Linked(_)
         | EventKind::RuleApplied(_)
         | EventKind::Action(_)
-        | holdfast_conversation::session::event::messaging_event!()
+        | holdfast_domain::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })
 }

@@ -1,7 +1,7 @@
 //! A consult or conference in a session's status.
 
-use holdfast_conversation::session::OpenConsult;
-use holdfast_conversation::session::event::{ConsultTarget, Party};
+use holdfast_domain::session::OpenConsult;
+use holdfast_domain::session::event::{ConsultTarget, Party};
 use serde::Serialize;
 use utoipa::ToSchema;
 

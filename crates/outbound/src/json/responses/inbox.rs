@@ -1,7 +1,7 @@
 //! The state of a conversation in the team inbox.
 
-use holdfast_conversation::session::Inbox;
-use holdfast_conversation::session::event::InboxChanged;
+use holdfast_domain::session::Inbox;
+use holdfast_domain::session::event::InboxChanged;
 use serde::Serialize;
 use utoipa::ToSchema;
 

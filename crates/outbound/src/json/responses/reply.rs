@@ -1,7 +1,7 @@
 //! How and when the customer of an open chat gets a reply.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::session::{Deferral, ReplyOutlook};
+use holdfast_domain::session::{Deferral, ReplyOutlook};
 use serde::Serialize;
 use utoipa::ToSchema;
 

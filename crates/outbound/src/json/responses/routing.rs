@@ -2,7 +2,7 @@
 
 use holdfast_base::types::AgentId;
 use holdfast_base::types::routing::Cause;
-use holdfast_conversation::session::event::{Event, EventKind, OfferEnd};
+use holdfast_domain::session::event::{Event, EventKind, OfferEnd};
 use holdfast_routing::WaitReport;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,7 +1,7 @@
 //! An action whose receiver is a tool of an MCP server.
 
 use holdfast_config::center::integrations::McpServer;
-use holdfast_conversation::session::event::RESULT_BYTES_MAX;
+use holdfast_domain::session::event::RESULT_BYTES_MAX;
 
 use super::{Attempt, Reply};
 use crate::outbound::mcp::Connection;

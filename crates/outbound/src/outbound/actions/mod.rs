@@ -4,12 +4,13 @@
 mod mcp;
 mod webhook;
 
-use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::Action;
-use holdfast_conversation::session::event::CallOutcome;
+use holdfast_domain::session::event::CallOutcome;
 use holdfast_shard_api::api::outbound::ActionCall;
 use holdfast_store::metrics;
 use reqwest::ClientBuilder;

@@ -1,7 +1,7 @@
 //! An action whose receiver is a webhook: a signed `action.call` request.
 
 use holdfast_config::center::integrations::Webhook;
-use holdfast_conversation::session::event::RESULT_BYTES_MAX;
+use holdfast_domain::session::event::RESULT_BYTES_MAX;
 
 use super::{Attempt, Reply};
 use crate::outbound::http::{self, Post};

@@ -1,7 +1,7 @@
 //! The built-in tool of an `llm` bot that searches the public articles. It changes nothing, so it runs inside
 //! a turn and is not stored.
 
-use holdfast_conversation::session::outbound::Turn;
+use holdfast_domain::session::outbound::Turn;
 use holdfast_knowledge::index::Scope;
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Converts other vendors' buttons to quick replies. The text always lists them too, for clients that cannot
 //! show them.
 
-use holdfast_conversation::session::content::{Content, Rich};
-use holdfast_conversation::session::input::BotAct;
+use holdfast_domain::session::content::{Content, Rich};
+use holdfast_domain::session::input::BotAct;
 use serde_json::Value;
 
 /// The items of an array; none for any other value.

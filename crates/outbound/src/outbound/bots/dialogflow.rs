@@ -4,8 +4,8 @@ use holdfast_base::types::Time;
 use holdfast_channel_adapters::push::Invalid;
 use holdfast_channel_adapters::push::google::Signer;
 use holdfast_config::center::integrations::Dialogflow;
-use holdfast_conversation::session::input::BotAct;
-use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_domain::session::input::BotAct;
+use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
 use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 

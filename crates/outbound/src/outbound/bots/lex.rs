@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use holdfast_config::center::integrations::Lex;
-use holdfast_conversation::session::input::BotAct;
-use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_domain::session::input::BotAct;
+use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
 use holdfast_shard_api::api::outbound::Answer;
 use object_store::RetryConfig;
 use object_store::aws::{AmazonS3Builder, AwsAuthorizer, AwsCredential, AwsCredentialProvider};

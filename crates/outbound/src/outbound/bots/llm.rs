@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use holdfast_base::types::Role;
 use holdfast_config::center::integrations::Llm;
-use holdfast_conversation::session::event::{ActionEnd, BotProposal};
-use holdfast_conversation::session::input::BotAct;
-use holdfast_conversation::session::outbound::Turn;
+use holdfast_domain::session::event::{ActionEnd, BotProposal};
+use holdfast_domain::session::input::BotAct;
+use holdfast_domain::session::outbound::Turn;
 use holdfast_shard_api::api::outbound::Answer;
 use holdfast_text::matching::contains_phrase;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! Rasa's REST channel. Rasa keeps the conversation's state; `custom.done` ends the step.
 
-use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
 use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 

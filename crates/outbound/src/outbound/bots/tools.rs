@@ -3,8 +3,8 @@
 
 use holdfast_base::types::{Role, Seq};
 use holdfast_config::center::integrations::{Action, schema};
-use holdfast_conversation::session::event::{ActionEnd, ActionOutcome, BotProposal};
-use holdfast_conversation::session::outbound::{EndedAction, TranscriptEntry};
+use holdfast_domain::session::event::{ActionEnd, ActionOutcome, BotProposal};
+use holdfast_domain::session::outbound::{EndedAction, TranscriptEntry};
 use serde_json::{Value, json};
 
 use crate::json::bot_turn::proposal;

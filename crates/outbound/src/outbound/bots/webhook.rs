@@ -2,9 +2,9 @@
 
 use holdfast_base::types::Role;
 use holdfast_config::center::integrations::SigningSecrets;
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::ActionEnd;
-use holdfast_conversation::session::outbound::{EndedAction, EntryKind, TranscriptEntry, Turn};
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::ActionEnd;
+use holdfast_domain::session::outbound::{EndedAction, EntryKind, TranscriptEntry, Turn};
 use holdfast_shard_api::api::outbound::{Answer, Request};
 use serde_json::{Value, json};
 

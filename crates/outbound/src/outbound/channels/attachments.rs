@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use holdfast_base::types::{MessageId, Time};
 use holdfast_channel_adapters::{Job, MediaKind};
-use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::email;
+use holdfast_domain::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::outbound::Download;
 use holdfast_store::runtime::oneshot;

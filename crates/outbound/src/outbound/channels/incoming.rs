@@ -5,8 +5,8 @@ use std::sync::Weak;
 
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
-use holdfast_conversation::session::content::Answer;
-use holdfast_conversation::session::event::ReceiptStatus;
+use holdfast_domain::session::content::Answer;
+use holdfast_domain::session::event::ReceiptStatus;
 use holdfast_mail::credentials;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};

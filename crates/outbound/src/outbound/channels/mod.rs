@@ -36,7 +36,7 @@ use std::time::Duration;
 
 use holdfast_channel_adapters::Capabilities;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::rows::Rows;

@@ -8,9 +8,9 @@ use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_channel_adapters::render::markdown;
 use holdfast_channel_adapters::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
 use holdfast_config::center::messaging::Header;
-use holdfast_conversation::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
-use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, Notice};
-use holdfast_conversation::session::{Session, forward};
+use holdfast_domain::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
+use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, Notice};
+use holdfast_domain::session::{Session, forward};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage};
 

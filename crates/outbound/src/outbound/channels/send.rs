@@ -1,7 +1,7 @@
 //! The channel kind of the delivery port: one attempt at one part of a message, and typing indicators.
 
 use holdfast_channel_adapters::{Delivery, ErrorClass, Job, PartBody, render, sms};
-use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_domain::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
 };

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
+use holdfast_domain::session::event::{DeliveryReason, TargetKind};
 use holdfast_shard_api::api::messaging::delivery::{Deferral, Outcome};
 use holdfast_store::metrics;
 use parking_lot::Mutex;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
+use holdfast_domain::session::event::{DeliveryReason, TargetKind};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Deferral, Outcome, Payload, TypingIndicator};
 use parking_lot::Mutex;
 

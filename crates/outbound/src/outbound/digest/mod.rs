@@ -14,7 +14,7 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_base::types::{AgentId, JournalId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::outbound::Email;
+use holdfast_domain::session::outbound::Email;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_shard_api::config::accounts::preferences::{self, NotificationSettings};

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::{Agent, Center, StaffRole};
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::session::{Head, RecordState};
 
 const MINUTE: u64 = 60_000;
 /// How long staff who are signed in have to notice work by themselves.

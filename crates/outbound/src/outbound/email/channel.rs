@@ -4,7 +4,7 @@ use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, OutgoingFile, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
-use holdfast_conversation::session::content::Rich;
+use holdfast_domain::session::content::Rich;
 use holdfast_mail::{REMOVED_ID, ReplyToken, ServiceHash, Thread};
 use lettre::message::header::{ContentTransferEncoding, ContentType};
 use lettre::message::{Attachment, Body, Message, MultiPart, SinglePart};

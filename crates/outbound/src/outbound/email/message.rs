@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 
 use holdfast_base::types::Role;
-use holdfast_conversation::session::outbound::Email;
+use holdfast_domain::session::outbound::Email;
 use jiff::Timestamp;
 use lettre::Address;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};

@@ -12,6 +12,9 @@ pub(super) mod template;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_config::center::integrations::Mail;
+use holdfast_domain::session::outbound::Email;
+use holdfast_shard_api::api::outbound::Answer;
 use lettre::message::{Mailbox, Message};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
@@ -20,10 +23,6 @@ use self::server::Server;
 pub use self::server::ascii_address;
 use self::smtp::Login;
 pub(super) use self::smtp::{AUTH, Progress, is_bad_address};
-use holdfast_config::center::integrations::Mail;
-use holdfast_conversation::session::outbound::Email;
-use holdfast_shard_api::api::outbound::Answer;
-
 use super::{Context, Failure, Shared};
 
 /// Time for one whole SMTP exchange.

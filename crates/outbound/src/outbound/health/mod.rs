@@ -6,14 +6,14 @@ mod probe;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use holdfast_conversation::session::event::TargetKind;
+use holdfast_domain::session::event::TargetKind;
 use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
+pub use probe::{Stage, TestFailure};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::circuit_breaker::COOLDOWN;
-pub use probe::{Stage, TestFailure};
 
 /// The name of the only mail server.
 pub const MAIL: &str = "mail";

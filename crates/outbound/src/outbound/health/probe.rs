@@ -8,7 +8,7 @@ use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
 use holdfast_config::center::messaging::Push;
-use holdfast_conversation::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
+use holdfast_domain::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
 use holdfast_shard_api::api::outbound::Request;
 use serde::Serialize;
 use serde_json::json;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use holdfast_base::types::{Audience, Role};
 use holdfast_config::center::{Center, Service};
-use holdfast_conversation::session::event::{Actor, EventKind};
-use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry};
+use holdfast_domain::session::event::{Actor, EventKind};
+use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::placeholders::Protected;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::Role;
-use holdfast_conversation::session::outbound::TranscriptEntry;
+use holdfast_domain::session::outbound::TranscriptEntry;
 use serde_json::{Value, json};
 
 use super::extra::Extra;

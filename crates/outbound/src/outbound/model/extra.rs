@@ -1,7 +1,7 @@
 //! The fields of a model's tool call that Holdfast does not interpret, such as reasoning and signatures. They
 //! are stored with the proposal, because servers reject the result of a call that returns without them.
 
-use holdfast_conversation::session::event::EXTRA_BYTES_MAX;
+use holdfast_domain::session::event::EXTRA_BYTES_MAX;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 

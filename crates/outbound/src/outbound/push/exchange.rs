@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_channel_adapters::push::{self, Invalid};
-use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_domain::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Sent};
 
 use crate::outbound::{Shared, http};

@@ -15,8 +15,8 @@ use holdfast_base::types::PartyId;
 use holdfast_channel_adapters::push::web::VapidKey;
 use holdfast_channel_adapters::push::{self};
 use holdfast_config::center::messaging::{Push, PushContent};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{DeliveryReason, TargetKind};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
 
 pub(super) use self::check::check;

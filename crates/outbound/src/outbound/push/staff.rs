@@ -5,7 +5,7 @@ use holdfast_channel_adapters::push::web::{self, Subscription, VapidKey};
 use holdfast_channel_adapters::push::{self, Notification};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::BROWSER_SERVICES;
-use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_domain::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
 
 use super::ATTEMPT_MAX;

@@ -1,9 +1,9 @@
 //! The messages that a push notification or a resume email is about.
 
 use holdfast_base::types::{PartyId, Role, Seq};
-use holdfast_conversation::session::WRONG_ADDRESS;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, TargetKind};
-use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry};
+use holdfast_domain::session::WRONG_ADDRESS;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, TargetKind};
+use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 use holdfast_shard_api::api::messaging::delivery::Notification;
 
 /// The customer who is notified. The session gives every push and email target a party.

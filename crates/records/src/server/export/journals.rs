@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::types::{AgentId, JournalId, SessionId, Time};
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::Head;
+use holdfast_domain::session::event::EventKind;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_statistics::transfer;
 use holdfast_store::store::addresses::StoredFlags;

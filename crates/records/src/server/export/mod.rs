@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
 use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, ContactId, JournalId, Time};
-use holdfast_conversation::contact::Contact;
+use holdfast_domain::contact::Contact;
 use holdfast_shard_api::config::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_shard_api::config::passwords::password_overrides;
 use holdfast_store::store::changes::{List, ListWalk, Listed, Subject};

@@ -1,7 +1,7 @@
 //! Imports contacts and their items through the contact directory.
 
-use holdfast_conversation::contact::import::{ContactImport, ContactImported, DeletedNote, ProfileImport};
-use holdfast_conversation::contact::{self, Contact, ContactRequest, Item, Note, limits};
+use holdfast_domain::contact::import::{ContactImport, ContactImported, DeletedNote, ProfileImport};
+use holdfast_domain::contact::{self, Contact, ContactRequest, Item, Note, limits};
 use holdfast_shard_api::api::request::Request;
 
 use super::{Failure, Import, Imported, rejected};

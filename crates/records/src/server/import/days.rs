@@ -2,8 +2,8 @@
 //! of their times.
 
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::agent::event::AgentEvent;
 use holdfast_shard_api::api::background::import::RecordImport;
 use holdfast_store::store::codec::{decode_agent_event, encode_agent};
 

@@ -7,9 +7,9 @@ use std::cell::LazyCell;
 use std::mem::discriminant;
 
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{CharRange, Event, EventKind, HtmlOmitted, MessageRedacted};
-use holdfast_conversation::session::redaction::{CONTENT, RANGES_MAX, TEXT};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{CharRange, Event, EventKind, HtmlOmitted, MessageRedacted};
+use holdfast_domain::session::redaction::{CONTENT, RANGES_MAX, TEXT};
 
 /// How two copies of one conversation differ.
 #[derive(Debug, Default)]

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
-use holdfast_conversation::session::{Head, Rejection};
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::erasure::Holds as _;
 use holdfast_statistics::transfer;

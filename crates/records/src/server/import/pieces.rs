@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::session::{Head, RecordState};
 use holdfast_shard_api::api::background::import::{RecordEnd, RecordImport, add_to_checksum};
 use holdfast_store::store::codec::encode_head;
 use holdfast_store::store::journal::record::{PART_BYTES, encode_part};

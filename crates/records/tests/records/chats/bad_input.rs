@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::session::event::EventKind;
 use serde_json::{Value, json};
 
 use super::{Folder, START, agent, customer, with};

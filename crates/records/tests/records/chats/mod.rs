@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience};
-use holdfast_conversation::session::event::{Actor, EventKind, Notice, SessionInit};
+use holdfast_domain::session::event::{Actor, EventKind, Notice, SessionInit};
 use holdfast_records::ImportedRecord;
 use holdfast_records::archive::read_conversations;
 use holdfast_records::chats::{self, Dropped, Report, Settings, session_id};

@@ -4,8 +4,8 @@ mod sources;
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role};
-use holdfast_conversation::session::event::{Actor, CloseReason, EventKind, Notice, SessionInit};
-use holdfast_conversation::session::{Phase, Session};
+use holdfast_domain::session::event::{Actor, CloseReason, EventKind, Notice, SessionInit};
+use holdfast_domain::session::{Phase, Session};
 use holdfast_records::ImportedRecord;
 use holdfast_records::ucs::{Dropped, Settings, Summary, convert_transcript, session_id};
 use proptest::prelude::*;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
-use holdfast_conversation::contact::{ContactErased, ContactErasure, SessionFacts};
-use holdfast_conversation::session::Head;
+use holdfast_domain::contact::{ContactErased, ContactErasure, SessionFacts};
+use holdfast_domain::session::Head;
 use holdfast_store::store::erasure::{Marker, Stub};
 use holdfast_store::store::rows::{ReadError, Table};
 

@@ -8,17 +8,17 @@ pub mod supplied;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-pub use self::scan::{Scan, ScanPage, ScanPages};
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::agent::event::AgentEvent;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::Event;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{ReadError, Rows, Table};
 use holdfast_store::store::status::StatusCell;
 
+pub use self::scan::{Scan, ScanPage, ScanPages};
 use super::{BoxFuture, RecordQuery};
 
 /// All published events of a journal, for every audience.

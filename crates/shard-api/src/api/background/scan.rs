@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::amendments::Amendments;
+use holdfast_domain::session::event::Event;
 
 use super::{Journal, SourceError};
 use crate::api::BoxFuture;

@@ -1,9 +1,9 @@
 //! Recovers the values that a conversation gave to its contact.
 
-use holdfast_conversation::contact::SessionFacts;
-use holdfast_conversation::contact::provenance::Supplied;
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::{Head, Session};
+use holdfast_domain::contact::SessionFacts;
+use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::{Head, Session};
 use holdfast_store::store::contacts::ContactReader;
 
 use super::{JournalSource, SourceError};

@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{DeliveryReason, DeliveryTarget, Event, TargetId, TargetKind};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{DeliveryReason, DeliveryTarget, Event, TargetId, TargetKind};
 
 /// The requests after which a message fails if each had an ambiguous error.
 pub const AMBIGUOUS_ATTEMPTS: u32 = 4;

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
-use holdfast_conversation::session::content::Answer;
-use holdfast_conversation::session::event::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit};
+use holdfast_base::types::{Seq, SessionId, Time};
+use holdfast_domain::session::content::Answer;
+use holdfast_domain::session::event::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit};
 use holdfast_store::store::addresses::AddressError;
+pub use holdfast_store::store::addresses::{AddressFlags, Block};
 
 use crate::api::{BoxFuture, RequestError};
-use holdfast_base::types::{Seq, SessionId, Time};
-pub use holdfast_store::store::addresses::{AddressFlags, Block};
 
 /// One event of a provider.
 #[derive(Clone, Redacted, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 
 use super::delivery::Cause;
 use crate::api::{BoxFuture, RequestError};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_store::store::rows::ReadError;
 
 use super::{COUNT_AGE, ListReader};
@@ -78,8 +78,8 @@ fn add(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: Wa
 #[cfg(test)]
 mod tests {
     use holdfast_base::types::Time;
-    use holdfast_conversation::session::Session;
-    use holdfast_conversation::session::email::EmailLinks;
+    use holdfast_domain::session::Session;
+    use holdfast_domain::session::email::EmailLinks;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, Time};
-use holdfast_conversation::session::{Head, Mark};
+use holdfast_domain::session::{Head, Mark};
 use holdfast_store::store::rows::Mutation;
 
 use crate::api::parking::UnitList;

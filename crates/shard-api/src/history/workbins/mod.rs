@@ -12,16 +12,15 @@ use std::sync::atomic::AtomicBool;
 
 use futures_util::future::{try_join, try_join_all};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use parking_lot::Mutex;
-
-pub use self::hints::Hint;
 use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time, WorkbinEntry};
-use holdfast_conversation::session::{FollowUp, Head, Rejection};
+use holdfast_domain::session::{FollowUp, Head, Rejection};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::contacts::ContactReader;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows};
+use parking_lot::Mutex;
 
+pub use self::hints::Hint;
 use super::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
 use crate::api::backlog::UnitBacklog;

@@ -1,12 +1,13 @@
 //! The layouts of workbins and follow-up lists, and the reads that they cost.
 
 use std::pin::Pin;
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use holdfast_base::types::{JournalId, Seq, WorkbinId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::{FollowUpReason, ParkStage, Parking, Session};
+use holdfast_domain::session::{FollowUpReason, ParkStage, Parking, Session};
 use holdfast_store::store::codec::encode_head;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::record::put_head;

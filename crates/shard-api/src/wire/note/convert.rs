@@ -3,7 +3,7 @@
 
 use holdfast_base::types::routing::{Availability, RequestId};
 use holdfast_base::types::{AgentId, SessionId};
-use holdfast_conversation::agent::event::AgentInput;
+use holdfast_domain::agent::event::AgentInput;
 
 use super::{AgentNote, MatchmakerNote, PeerNote};
 use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};

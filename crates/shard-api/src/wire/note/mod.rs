@@ -7,10 +7,10 @@ use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Keys, Kinds, Peer, Row};
 use holdfast_base::types::routing::{Estimate, RoutingRequest};
 use holdfast_base::types::{AgentId, Invitation, ReservationId, Seq, SessionId, Terms, Time};
-use holdfast_conversation::agent::AgentRejection;
-use holdfast_conversation::agent::event::WorkbinAlert;
-use holdfast_conversation::session::event::ReservationCommand;
-use holdfast_conversation::session::input::{FromAgent, ReservationReply};
+use holdfast_domain::agent::AgentRejection;
+use holdfast_domain::agent::event::WorkbinAlert;
+use holdfast_domain::session::event::ReservationCommand;
+use holdfast_domain::session::input::{FromAgent, ReservationReply};
 
 use super::frame::{Chunks, message};
 use super::{Fields, KIND, Writer};

@@ -7,9 +7,9 @@ use holdfast_base::codec::Peer;
 use holdfast_base::codec::golden::assert_covers;
 use holdfast_base::types::*;
 use holdfast_config::center::FilesSent;
-use holdfast_conversation::agent::event::{ExternalWork, Held, Stage};
-use holdfast_conversation::session::event::Party;
-use holdfast_conversation::session::{Head, Phase, RecordState};
+use holdfast_domain::agent::event::{ExternalWork, Held, Stage};
+use holdfast_domain::session::event::Party;
+use holdfast_domain::session::{Head, Phase, RecordState};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -81,7 +81,7 @@ fn summary() -> impl Strategy<Value = Summary> {
             recipient: None,
             address_hash: None,
             subject_hash: None,
-            reply: asks.then(|| holdfast_conversation::session::ReplyOutlook {
+            reply: asks.then(|| holdfast_domain::session::ReplyOutlook {
                 leave_after: Some(9),
                 ..Default::default()
             }),
@@ -179,7 +179,7 @@ fn a_head() -> Head {
 fn a_page() -> EventPage {
     let events = vec![
         Arc::new(an_event()),
-        Arc::new(holdfast_conversation::session::event::Event { seq: Seq(5), ..an_event() }),
+        Arc::new(holdfast_domain::session::event::Event { seq: Seq(5), ..an_event() }),
     ];
     EventPage { events, next: Seq(5), more: true, phase: Phase::Offline, voices: Vec::new() }
 }

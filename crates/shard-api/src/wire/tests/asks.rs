@@ -1,9 +1,9 @@
 //! Generators and samples of act requests.
 
 use holdfast_base::types::*;
-use holdfast_conversation::samples::content;
-use holdfast_conversation::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
-use holdfast_conversation::session::input::{Act, ActRequest, BotAct};
+use holdfast_domain::samples::content;
+use holdfast_domain::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
+use holdfast_domain::session::input::{Act, ActRequest, BotAct};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -152,8 +152,8 @@ fn acts() -> Vec<(&'static str, Act)> {
 
 /// The acts of level 3.
 fn contact_center_acts() -> Vec<(&'static str, Act)> {
-    use holdfast_conversation::samples::{identified, reopened, tag_change};
-    use holdfast_conversation::session::event::{
+    use holdfast_domain::samples::{identified, reopened, tag_change};
+    use holdfast_domain::session::event::{
         Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit,
     };
     let note = || Some("called back".to_owned());
@@ -199,7 +199,7 @@ fn inbox_acts() -> [(&'static str, Act); 6] {
 }
 
 fn corrections() -> [(&'static str, Act); 5] {
-    use holdfast_conversation::session::event::{CompleteAs, Correction, LinkKind, Linked, Merge};
+    use holdfast_domain::session::event::{CompleteAs, Correction, LinkKind, Linked, Merge};
 
     let session = holdfast_base::types::SessionId([2; 16]);
     let waiting_since = Some(Time(5));
@@ -219,7 +219,7 @@ fn corrections() -> [(&'static str, Act); 5] {
 }
 
 fn action_commands() -> [(&'static str, Act); 5] {
-    use holdfast_conversation::session::event::{ActionCommand, CallOutcome};
+    use holdfast_domain::session::event::{ActionCommand, CallOutcome};
 
     let proposal = Seq(7);
     [
@@ -236,7 +236,7 @@ fn action_commands() -> [(&'static str, Act); 5] {
 }
 
 fn whole_email() -> (&'static str, Act) {
-    use holdfast_conversation::session::event::{AfterSending, Envelope, WholeEmail};
+    use holdfast_domain::session::event::{AfterSending, Envelope, WholeEmail};
 
     let envelope = Envelope { bcc: "b@example.org".into(), has_quote: true, ..Envelope::default() };
     let file = Notice::File { file: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
@@ -259,7 +259,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
         .chain(corrections())
         .chain([whole_email()])
         .chain(action_commands())
-        .chain(holdfast_conversation::samples::messaging::acts())
+        .chain(holdfast_domain::samples::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];

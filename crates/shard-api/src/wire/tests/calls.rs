@@ -3,9 +3,9 @@
 use holdfast_base::codec::Peer;
 use holdfast_base::codec::golden::assert_covers;
 use holdfast_base::types::{JournalId, MessageId, Seq};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::Notice;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::Notice;
+use holdfast_domain::session::input::Act;
 use holdfast_store::store::erasure::{Marker, Stub};
 use holdfast_store::store::journal::Epoch;
 use proptest::collection::vec;
@@ -49,7 +49,7 @@ fn call() -> impl Strategy<Value = Request> {
 fn agent_acts() -> Vec<(&'static str, AgentAct)> {
     let device = || "desk Zo\u{eb}".to_owned();
     let request = MessageId("p-1".into());
-    let pull = holdfast_conversation::agent::event::Pull {
+    let pull = holdfast_domain::agent::event::Pull {
         session: SESSION,
         request,
         queue: "shop".into(),

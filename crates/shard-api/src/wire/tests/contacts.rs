@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::Peer;
 use holdfast_base::codec::golden::assert_covers;
 use holdfast_base::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactRow,
     ContactTags, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome, SessionFacts,
     Written,

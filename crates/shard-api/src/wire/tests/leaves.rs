@@ -2,10 +2,8 @@
 
 use holdfast_base::types::*;
 use holdfast_config::center::StaffRole;
-use holdfast_conversation::agent::event::{
-    AgentEvent, AgentEventKind, Held, ReleaseReason, Stage, WorkbinAlert,
-};
-use holdfast_conversation::session::event::*;
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage, WorkbinAlert};
+use holdfast_domain::session::event::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;

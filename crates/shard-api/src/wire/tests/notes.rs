@@ -2,10 +2,10 @@
 
 use holdfast_base::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
 use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
-use holdfast_conversation::agent::AgentRejection;
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::session::event::ReservationCommand;
-use holdfast_conversation::session::input::{FromAgent, ReservationReply};
+use holdfast_domain::agent::AgentRejection;
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::session::event::ReservationCommand;
+use holdfast_domain::session::input::{FromAgent, ReservationReply};
 use holdfast_store::runtime::oneshot;
 use proptest::collection::vec;
 use proptest::option;

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Head, RecordState, Session};
-use holdfast_conversation::stored::encode_head;
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::{Head, RecordState, Session};
+use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::history::records::{clear_list, month};
 use holdfast_store::store::journal::record::{self, index_partition};

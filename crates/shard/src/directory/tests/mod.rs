@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::{ContactId, MessageId};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, ContactRequest, Identification, Identifier, IdentifierKind, Identify,
     SessionFacts, Written,
 };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
 use holdfast_base::types::{AgentId, ContactId, Seq, Time};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Change, ContactError, ContactTags, Edit, Identifier, Identify, NewItem, SessionFacts, Written,
 };
 use holdfast_store::store::changes::{FeedScan, List, ListWalk, Subject};

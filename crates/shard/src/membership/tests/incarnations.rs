@@ -33,7 +33,7 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
         here.next().expect("some session id should map to this shard")
     };
     for id in ownership_log.shards(name).iter().map(session_in) {
-        let asked = holdfast_conversation::session::input::ActRequest {
+        let asked = holdfast_domain::session::input::ActRequest {
             by: harness::customer().by,
             id: holdfast_base::types::MessageId("create".into()),
             after: None,

@@ -5,11 +5,10 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
 use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId};
-use holdfast_conversation::contact::{ContactErased, ContactErasure, ContactRequest, SessionFacts};
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::contact::{ContactErased, ContactErasure, ContactRequest, SessionFacts};
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
 use holdfast_shard_api::api::contacts::{self, DirectoryError};
 use holdfast_shard_api::api::nodes::Method;

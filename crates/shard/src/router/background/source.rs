@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, JournalId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::redaction::Redactions;
+use holdfast_domain::agent::event::AgentEvent;
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::redaction::Redactions;
 use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, SourceResult};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, RequestError};

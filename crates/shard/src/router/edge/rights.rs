@@ -7,9 +7,9 @@ use std::sync::Arc;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Role};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::Head;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::staffing::Staffing;
 use holdfast_shard_api::api::{Delivery, Principal, Summary};
@@ -259,7 +259,7 @@ fn is_unprivileged(principal: &Principal) -> bool {
 #[cfg(test)]
 mod tests {
     use holdfast_base::types::{MessageId, PartyId};
-    use holdfast_conversation::session::event::DeliveryTarget;
+    use holdfast_domain::session::event::DeliveryTarget;
 
     use super::*;
 
@@ -273,7 +273,7 @@ mod tests {
     #[test]
     fn an_edge_may_manage_a_customers_devices_but_not_act_for_a_channel() {
         let customer = || Actor::Party(PartyId(1));
-        for (name, act) in holdfast_conversation::samples::messaging::acts() {
+        for (name, act) in holdfast_domain::samples::messaging::acts() {
             assert!(!is_allowed(Actor::System, act.clone()), "{name}");
             // The session rejects a customer's template.
             let is_customers = ["send-template", "add-target", "remove-target"].contains(&name);

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::MessageId;
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
     ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
 };

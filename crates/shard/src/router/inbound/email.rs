@@ -2,10 +2,10 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::email::{self, AUTOMATIC_EMAILS};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::email::{self, AUTOMATIC_EMAILS};
+use holdfast_domain::session::event::Actor;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};

@@ -2,10 +2,10 @@
 //! that sent it, and the answer returns to that conversation.
 
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::{Actor, Correction};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::Head;
+use holdfast_domain::session::event::{Actor, Correction};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError};

@@ -3,11 +3,10 @@
 
 use futures_util::future::BoxFuture;
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::{Actor, Correction, LinkKind, Linked};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::event::{Actor, Correction, LinkKind, Linked};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Rejection, email};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};

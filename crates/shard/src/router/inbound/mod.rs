@@ -29,8 +29,8 @@ use std::future::Future;
 
 use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Rejection;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::Rejection;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     SpamStatus, ThreadState,
@@ -69,7 +69,7 @@ for_node_routers!(impl ChannelInbox for Router {
         mut event: InboundEvent,
     ) -> BoxFuture<Result<Acknowledged, RequestError>> {
         with_inbox(self, channel, |mut inbox| async move {
-            inbox.book.set_topic(event.facts.remove(holdfast_conversation::session::email::TOPIC));
+            inbox.book.set_topic(event.facts.remove(holdfast_domain::session::email::TOPIC));
             let result = inbox.receive(event).await;
             let labels = [inbox.channel.as_str(), outcome(&result)];
             holdfast_store::metrics::messaging().inbound.with_label_values(&labels).inc();

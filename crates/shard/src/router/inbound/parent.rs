@@ -3,9 +3,9 @@
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::event::ChannelEventKind;
-use holdfast_conversation::session::{Head, Rejection, email};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::event::ChannelEventKind;
+use holdfast_domain::session::{Head, Rejection, email};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::{RequestError, Summary};
 

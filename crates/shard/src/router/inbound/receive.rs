@@ -2,9 +2,9 @@
 //! redelivery repeats whatever step failed.
 
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::contact::{Change, ChangeRequest, ContactRequest, Policy};
-use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::ChannelEventKind;
+use holdfast_domain::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use holdfast_domain::session::email;
+use holdfast_domain::session::event::ChannelEventKind;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,

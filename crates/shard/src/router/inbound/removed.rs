@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::email::{KIND, SUBJECT};
-use holdfast_conversation::session::event::{ChannelEvent, ChannelEventKind, HtmlOmitted, MediaRef};
-use holdfast_conversation::session::redaction::Quotable;
+use holdfast_domain::session::email::{KIND, SUBJECT};
+use holdfast_domain::session::event::{ChannelEvent, ChannelEventKind, HtmlOmitted, MediaRef};
+use holdfast_domain::session::redaction::Quotable;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::history::fingerprints::{Boundary, Fingerprint};
 

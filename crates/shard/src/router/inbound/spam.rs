@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_config::center::messaging::ChannelKind;
-use holdfast_conversation::session::email;
+use holdfast_domain::session::email;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::SpamStatus;
 use holdfast_shard_api::history::related::Relation;

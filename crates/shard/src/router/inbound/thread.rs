@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::email::PREVIOUS_AGENT;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::email::PREVIOUS_AGENT;
+use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
 };
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError};

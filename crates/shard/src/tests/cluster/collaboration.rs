@@ -3,11 +3,11 @@
 use futures_util::future::join;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
-use holdfast_conversation::agent::PULL_TIMEOUT;
-use holdfast_conversation::agent::event::{AgentAct, Stage};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::agent::PULL_TIMEOUT;
+use holdfast_domain::agent::event::{AgentAct, Stage};
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::{Principal, RequestError, capacity};
 use holdfast_store::store::rows::embedded::disk::Disk;
 

@@ -6,16 +6,15 @@ use futures_util::StreamExt as _;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, SessionId};
 use holdfast_config::center::StaffRole;
 use holdfast_config::center::messaging::PublicPush;
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::{
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::{
     Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
-use holdfast_conversation::session::input::{Act, ActRequest, FromAgent};
-use holdfast_conversation::session::rejection::Rejection;
+use holdfast_domain::session::input::{Act, ActRequest, FromAgent};
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::api::nodes::{Method, Peers as _};
-use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
 use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;

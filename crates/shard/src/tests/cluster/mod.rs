@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::{RequestError, StaffRouter};
 use holdfast_store::store::rows::embedded::disk::Disk;

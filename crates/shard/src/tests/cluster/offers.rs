@@ -4,10 +4,9 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, MessageId, SessionId};
-use holdfast_conversation::agent::event::{AgentAct, Stage};
-use holdfast_conversation::session::input::Act;
-use holdfast_shard_api::api::Mailbox;
-use holdfast_shard_api::api::place;
+use holdfast_domain::agent::event::{AgentAct, Stage};
+use holdfast_domain::session::input::Act;
+use holdfast_shard_api::api::{Mailbox, place};
 
 use super::super::harness::{Node, accepted, session, staff};
 use super::fleet::{Fleet, Member, SHARDS};

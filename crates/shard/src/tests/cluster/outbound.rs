@@ -8,9 +8,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::{Audience, PartyId, SessionId};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, StepState};
-use holdfast_conversation::session::input::{Act, BotAct};
-use holdfast_conversation::session::outbound::{OutboundRequest, Turn};
+use holdfast_domain::session::event::{Actor, Event, EventKind, StepState};
+use holdfast_domain::session::input::{Act, BotAct};
+use holdfast_domain::session::outbound::{OutboundRequest, Turn};
 use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
 use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
@@ -137,7 +137,7 @@ async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) 
 }
 
 async fn talk(node: &Node, id: SessionId, fails: bool) {
-    let init = holdfast_conversation::session::event::SessionInit {
+    let init = holdfast_domain::session::event::SessionInit {
         service: "shop".into(),
         unit: "demo".into(),
         config: 1,

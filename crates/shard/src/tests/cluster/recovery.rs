@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_util::future::{join, join_all, select};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, MessageId, Seq, SessionId};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::place::{shard_of_agent, shard_of_session};
 use holdfast_shard_api::api::{Delivery, Mailbox};
 

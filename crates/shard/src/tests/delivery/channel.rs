@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_conversation::session::event::{DeliveryReason, EventKind, ReceiptStatus};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
 use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 
@@ -64,7 +64,7 @@ impl World {
     /// duplicate.
     pub(super) async fn outcomes(&self, node: &Node, id: SessionId, count: usize, step: u64) -> Vec<String> {
         self.until("the records", step, async || records(node, id).await.len() >= count).await;
-        let describe = |record: &holdfast_conversation::session::event::DeliveryRecorded| {
+        let describe = |record: &holdfast_domain::session::event::DeliveryRecorded| {
             let more = if record.more { "+" } else { "" };
             let doubt = if record.possibly_duplicated { "!" } else { "" };
             let reason = record.reason.map(|reason| format!(" {reason:?}")).unwrap_or_default();

@@ -2,9 +2,9 @@
 
 use futures_util::future::join;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{DeliveryReason, EventKind, ReceiptStatus};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
 use holdfast_shard_api::api::messaging::inbound::{

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::event::{DeliveryRecorded, EventKind};
+use holdfast_domain::session::event::{DeliveryRecorded, EventKind};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
@@ -254,7 +254,7 @@ pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> 
 
 /// The published records of all targets, including those that no client sees.
 pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
-    let by = holdfast_conversation::session::event::Actor::System;
+    let by = holdfast_domain::session::event::Actor::System;
     let system = holdfast_shard_api::api::Principal {
         by,
         roles: Vec::new(),

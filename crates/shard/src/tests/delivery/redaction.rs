@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_base::types::{Audience, JournalId, Seq, SessionId};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{CharRange, DeliveryReason, MessageRedacted};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{CharRange, DeliveryReason, MessageRedacted};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_store::store::journal::keys;

@@ -5,8 +5,8 @@ use std::pin::pin;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::event::EventKind;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::EventKind;
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundKind};
 use holdfast_store::store::rows::doubles::Fault;
 use holdfast_store::store::rows::embedded::disk::SeededRng;

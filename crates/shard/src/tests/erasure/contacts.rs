@@ -5,7 +5,7 @@ use std::pin::pin;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::{ContactId, MessageId, SessionId, Time};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Change, ChangeRequest, ContactErasure, ContactError, Identify, NewItem, Written,
 };
 use holdfast_shard_api::api::contacts::DirectoryError;

@@ -13,9 +13,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, ContactId, JournalId, SessionId};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::Notice;
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::Notice;
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
 use holdfast_shard_api::api::{BoxFuture, RecordQuery, RequestError, place};
 use holdfast_store::store::erasure::Marker;

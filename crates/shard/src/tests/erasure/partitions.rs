@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::history::records::month;
 use holdfast_store::store::changes::{List, ListWalk, Subject};

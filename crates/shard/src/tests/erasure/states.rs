@@ -1,10 +1,10 @@
 //! Journals are erased in every state.
 
 use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId, Time};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::Park;
-use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Head, Rejection, Session};
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::Park;
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::{Head, Rejection, Session};
 use holdfast_shard_api::api::background::erasure::Stopped;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::request::Request;
@@ -14,8 +14,7 @@ use holdfast_store::store::codec::encode_head;
 use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::journal::record::{self, Parts};
 use holdfast_store::store::reading;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::{Batch, Rows as _};
+use holdfast_store::store::rows::{Batch, Rows as _, Table};
 
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::tests::delivery::until;

@@ -2,10 +2,10 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::ParkStage;
-use holdfast_conversation::session::content::{Answer, Rich};
-use holdfast_conversation::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::ParkStage;
+use holdfast_domain::session::content::{Answer, Rich};
+use holdfast_domain::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage,
 };

@@ -1,7 +1,7 @@
 //! Opt-outs and blocks, which outlive conversations.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, Block, DropReason, InboundEvent, InboundKind,
 };

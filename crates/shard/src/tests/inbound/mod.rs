@@ -7,9 +7,9 @@ mod threads;
 use std::sync::Arc;
 
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Phase, Rejection};
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::{Phase, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::runtime::SystemRuntime;

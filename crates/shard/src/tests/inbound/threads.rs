@@ -3,10 +3,10 @@
 use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_base::types::{ContactId, JournalId, PartyId, SessionId};
-use holdfast_conversation::contact::{ChannelAddress, Identifier};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::contact::{ChannelAddress, Identifier};
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,

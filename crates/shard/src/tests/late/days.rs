@@ -7,10 +7,9 @@ use std::sync::Arc;
 
 use futures_util::future::{join, try_join_all};
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
-use holdfast_conversation::agent::AgentDay;
-use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::place;
+use holdfast_domain::agent::AgentDay;
+use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
+use holdfast_shard_api::api::{RequestError, place};
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::record::{RecordHead, put_head};
 use holdfast_store::store::rows::embedded::disk::Disk;

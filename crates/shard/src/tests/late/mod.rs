@@ -13,9 +13,8 @@ use std::sync::Arc;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::Rejection;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::place;
+use holdfast_domain::session::Rejection;
+use holdfast_shard_api::api::{RequestError, place};
 use holdfast_store::store::journal::lists::{ListPosition, list, stamp};
 use holdfast_store::store::journal::{Epoch, claim, keys};
 use holdfast_store::store::rows::embedded::disk::Disk;

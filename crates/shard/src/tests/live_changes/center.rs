@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::{Event, EventKind, Notice};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::{Event, EventKind, Notice};
+use holdfast_domain::session::input::Act;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session, staff};

@@ -1,7 +1,7 @@
 //! A node starts with the newest configuration version only, and reads earlier ones when something needs
 //! them.
 
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::input::Act;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session};

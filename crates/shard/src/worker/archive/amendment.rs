@@ -6,10 +6,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::event::{Event, EventKind, MessageRedacted};
-use holdfast_conversation::session::input::{Act, ActRequest, Input};
-use holdfast_conversation::session::redaction::Redactions;
-use holdfast_conversation::session::{Presence, Rejection, Session};
+use holdfast_domain::session::event::{Event, EventKind, MessageRedacted};
+use holdfast_domain::session::input::{Act, ActRequest, Input};
+use holdfast_domain::session::redaction::Redactions;
+use holdfast_domain::session::{Presence, Rejection, Session};
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::config::former::Wanted;

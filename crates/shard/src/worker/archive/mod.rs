@@ -12,15 +12,13 @@ use std::sync::Arc;
 pub(super) use amendment::AmendmentStep;
 pub(super) use erasure::{BackgroundWrites, ErasureStep};
 pub(super) use feed::FeedStatus;
-pub(super) use projection::Projection;
-
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, Time};
-use holdfast_conversation::agent::event::{AgentAct, AgentEventKind, AgentInput};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::ReservationCommand;
-use holdfast_conversation::session::input::{FromAgent, ReservationReply};
-use holdfast_conversation::session::redaction::Redactions;
+use holdfast_domain::agent::event::{AgentAct, AgentEventKind, AgentInput};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::ReservationCommand;
+use holdfast_domain::session::input::{FromAgent, ReservationReply};
+use holdfast_domain::session::redaction::Redactions;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{Reply, ToAgent};
 use holdfast_shard_api::history::redaction::recorded_body;
@@ -34,6 +32,7 @@ use holdfast_store::store::journal::row::Stored;
 use holdfast_store::store::reading::{self, Proof};
 use holdfast_store::store::rows::{Batch, Mutation, Rows};
 use holdfast_store::store::status::StatusCell;
+pub(super) use projection::Projection;
 
 use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
 use super::{Completion, Key, Worker, backoff};

@@ -2,7 +2,7 @@
 //! otherwise restart them, and one that is long enough for dormancy would never fire.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::session::{LastSeen, Presence};
+use holdfast_domain::session::{LastSeen, Presence};
 
 use crate::worker::Worker;
 use crate::worker::journal::{Machine, OpenJournal};

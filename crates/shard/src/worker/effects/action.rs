@@ -2,12 +2,12 @@
 //! to X3). A new owner resumes from the journal alone.
 
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::contact::Link;
-use holdfast_conversation::session::event::{
+use holdfast_domain::contact::Link;
+use holdfast_domain::session::event::{
     ActionCommand, ActionEvent, ActionOutcome, ActionStep, CallOutcome, Event, EventKind,
 };
-use holdfast_conversation::session::input::{Act, Input};
-use holdfast_conversation::session::{Head, Session};
+use holdfast_domain::session::input::{Act, Input};
+use holdfast_domain::session::{Head, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::outbound::ActionCall;
 use holdfast_shard_api::history::related::Relation;

@@ -2,7 +2,7 @@
 //! to the wall clock.
 
 use holdfast_base::types::{AgentId, Alert, Invitation, Role};
-use holdfast_conversation::agent::event::{AgentInput, WorkbinAlert};
+use holdfast_domain::agent::event::{AgentInput, WorkbinAlert};
 use holdfast_shard_api::api::messages::ToAgent;
 
 use crate::worker::Worker;

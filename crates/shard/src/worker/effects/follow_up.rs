@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, FollowUpResolved};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{FollowUpReason, Head, Session};
+use holdfast_domain::session::event::{Actor, FollowUpResolved};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{FollowUpReason, Head, Session};
 use holdfast_shard_api::api::RequestError;
 
 use crate::services::NodeServices;
@@ -36,7 +36,7 @@ impl Worker {
             return;
         };
         let services = self.services.node_services.clone();
-        let is_recent = session.phase() == holdfast_conversation::session::Phase::Online;
+        let is_recent = session.phase() == holdfast_domain::session::Phase::Online;
         let reply = Reply { services, session: session.id(), previous, at, is_recent };
         self.services.runtime.spawn(Box::pin(async move {
             for attempt in 1..=ATTEMPTS {

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::MessageId;
-use holdfast_conversation::contact::ContactError;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{Actor, Identified};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::contact::ContactError;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{Actor, Identified};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_shard_api::history::claims;

@@ -14,10 +14,10 @@ mod spam;
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, Time};
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::agent::{AgentEffect, PendingAgentEffect};
-use holdfast_conversation::session::Effect;
-use holdfast_conversation::session::input::FromAgent;
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::agent::{AgentEffect, PendingAgentEffect};
+use holdfast_domain::session::Effect;
+use holdfast_domain::session::input::FromAgent;
 use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use holdfast_store::store::journal::record::put_head;
 

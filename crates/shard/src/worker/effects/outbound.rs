@@ -6,13 +6,11 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
-use holdfast_conversation::session::event::{
-    ActionEvent, ActionStep, Actor, Event, EventKind, Notice, Proposal,
-};
-use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::outbound::{EndedAction, EntryKind, OutboundRequest, TranscriptEntry};
-use holdfast_conversation::session::redaction::Redactions;
-use holdfast_conversation::session::{OutboundId, Session};
+use holdfast_domain::session::event::{ActionEvent, ActionStep, Actor, Event, EventKind, Notice, Proposal};
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::outbound::{EndedAction, EntryKind, OutboundRequest, TranscriptEntry};
+use holdfast_domain::session::redaction::Redactions;
+use holdfast_domain::session::{OutboundId, Session};
 use holdfast_shard_api::api::outbound::{Answer, Request};
 use holdfast_shard_api::config::centers::Place;
 use holdfast_shard_api::history::reading;
@@ -268,7 +266,7 @@ impl TranscriptBuilder {
             | EventKind::CompletionCanceled
             | EventKind::Linked(_)
             | EventKind::RuleApplied(_)
-            | holdfast_conversation::session::event::messaging_event!()
+            | holdfast_domain::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };
         let is_visible = match event.audience {
@@ -357,7 +355,7 @@ async fn read_transcript(
 
 #[cfg(test)]
 mod tests {
-    use holdfast_conversation::session::event::{MessageDeleted, MessageMeta};
+    use holdfast_domain::session::event::{MessageDeleted, MessageMeta};
 
     use super::*;
 

@@ -3,9 +3,9 @@
 //! no wait. A forward that fails is reported to its source in the same way.
 
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, Correction, FollowUpResolved, LinkKind, Linked};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Head, Session, return_wait};
+use holdfast_domain::session::event::{Actor, Correction, FollowUpResolved, LinkKind, Linked};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Head, Session, return_wait};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::history::related::Relation;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use holdfast_base::limits;
 use holdfast_base::types::routing::{Estimate, RequestId, RoutingRequest};
 use holdfast_base::types::{Seq, SessionId, Time};
-use holdfast_conversation::session::{Effect, Queues};
+use holdfast_domain::session::{Effect, Queues};
 use holdfast_shard_api::api::messages::ToMatchmaker;
 use holdfast_shard_api::api::queues::QueueStats;
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_conversation::session::{SPAM, Session};
+use holdfast_domain::session::{SPAM, Session};
 use holdfast_store::store::addresses::{AddressBook, SpamMark};
 
 use crate::worker::Worker;

@@ -4,22 +4,19 @@
 mod gauge;
 mod state;
 
-use gauge::OpenGauge;
-pub(super) use state::{JournalState, Journals, Stage, Trigger};
-
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use gauge::OpenGauge;
 use holdfast_base::limits;
-use holdfast_base::types::routing::Availability;
-use holdfast_base::types::routing::RoutingRequest;
+use holdfast_base::types::routing::{Availability, RoutingRequest};
 use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
-use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::agent::{AgentDay, DevicePresence};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, MessageRedacted, ReservationCommand};
-use holdfast_conversation::session::input::{Act, ActRequest, FromAgent, ReservationReply};
-use holdfast_conversation::session::redaction::Redactions;
-use holdfast_conversation::session::{OutboundId, Presence, Reader, Session};
+use holdfast_domain::agent::event::AgentEvent;
+use holdfast_domain::agent::{AgentDay, DevicePresence};
+use holdfast_domain::session::event::{Actor, Event, EventKind, MessageRedacted, ReservationCommand};
+use holdfast_domain::session::input::{Act, ActRequest, FromAgent, ReservationReply};
+use holdfast_domain::session::redaction::Redactions;
+use holdfast_domain::session::{OutboundId, Presence, Reader, Session};
 use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use holdfast_store::runtime::oneshot;
@@ -31,6 +28,7 @@ use holdfast_store::store::journal::ids::Ids;
 use holdfast_store::store::journal::lists::ListPosition;
 use holdfast_store::store::journal::window::{Part, Window};
 use holdfast_store::store::rows::Batch;
+pub(super) use state::{JournalState, Journals, Stage, Trigger};
 
 use crate::worker::Key;
 use crate::worker::archive::{FeedStatus, Projection};

@@ -4,7 +4,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::session::event::EventKind;
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::adopt::{Adopted, Read};
 use holdfast_store::store::journal::checkpoint::Checkpoint;

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, PartyId, Seq, Time};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Party};
-use holdfast_conversation::session::redaction::Redactions;
-use holdfast_conversation::session::{Ephemeral, Level, Reader};
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party};
+use holdfast_domain::session::redaction::Redactions;
+use holdfast_domain::session::{Ephemeral, Level, Reader};
 use holdfast_shard_api::api::{EventPage, PartyInfo};
 use holdfast_shard_api::history::reading;
 use holdfast_store::store::journal::epoch_start::Chain;

@@ -1,8 +1,8 @@
 //! The events that are never streamed to an agent, because the API may have to filter them.
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::Principal;
 
 use crate::worker::journal::{Item, OpenJournal};

@@ -1,6 +1,6 @@
 //! Shows a summary with the address that staff corrected after the conversation had stopped.
 
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_shard_api::api::{RequestError, Summary};
 use holdfast_store::runtime::oneshot;
 

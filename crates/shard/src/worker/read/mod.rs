@@ -8,23 +8,22 @@ mod originals;
 mod published;
 mod summary;
 
-pub(super) use contact_data::needs_page;
-pub(super) use originals::Originals;
-
 use std::sync::Arc;
 
+pub(super) use contact_data::needs_page;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{Actor, Event, EventKind};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Phase, Reader, Rejection, Session};
+use holdfast_domain::session::event::{Actor, Event, EventKind};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Phase, Reader, Rejection, Session};
 use holdfast_shard_api::api::messages::{Query, ToSession};
 use holdfast_shard_api::api::{
     AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError,
 };
 use holdfast_store::runtime::oneshot;
 use holdfast_store::store::rows::ReadError;
+pub(super) use originals::Originals;
 
 use self::authors::{Published, Storage};
 use self::contact_data::needs_page_after;

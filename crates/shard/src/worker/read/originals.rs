@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Role, Seq, Time};
-use holdfast_conversation::session::event::{Actor, Event};
-use holdfast_conversation::session::{Reader, Session};
+use holdfast_domain::session::event::{Actor, Event};
+use holdfast_domain::session::{Reader, Session};
 use holdfast_shard_api::api::{Delivery, Mailbox, Original, Principal};
 
 /// The most recent originals, oldest first.

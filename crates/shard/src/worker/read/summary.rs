@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_config::center::Center;
-use holdfast_conversation::session::{Level, Reader, Session};
+use holdfast_domain::session::{Level, Reader, Session};
 use holdfast_shard_api::api::staffing::Staffing;
 use holdfast_shard_api::api::{RequestError, Summary};
 

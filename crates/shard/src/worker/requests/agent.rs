@@ -3,8 +3,8 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use holdfast_base::types::{Invitation, Seq, SessionId};
-use holdfast_conversation::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
-use holdfast_conversation::agent::{AgentDraft, AgentReceipt, AgentRejection};
+use holdfast_domain::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
+use holdfast_domain::agent::{AgentDraft, AgentReceipt, AgentRejection};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::{Delivery, Receipt, RequestError};
 use holdfast_shard_api::history::reading::HeldBefore;

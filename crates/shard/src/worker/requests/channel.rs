@@ -2,13 +2,13 @@
 //! refers to. Both are lookups of message ids (rule 9).
 
 use holdfast_base::types::{JournalId, MessageId, Seq};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, Event, EventKind,
     Notice, Redirect, Referenced, following_id,
 };
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::rejection::Rejection;
-use holdfast_conversation::session::{NextSend, Phase, Session};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::rejection::Rejection;
+use holdfast_domain::session::{NextSend, Phase, Session};
 use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::{Receipt, RequestError};
 use holdfast_shard_api::history::channel_ids::ChannelIds;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::ToSession;
 use holdfast_shard_api::history::reading;

@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::redaction::Redactions;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::input::ActRequest;
+use holdfast_domain::session::redaction::Redactions;
 use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_shard_api::config::former::Wanted;

@@ -3,10 +3,10 @@
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::Seq;
 use holdfast_config::center::integrations::BotProtocol;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::links::LinkCheck;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::links::LinkCheck;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::history::reading;
 

@@ -13,19 +13,19 @@ pub(super) mod senders;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-pub(super) use self::id_search::IdSearch;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, Time};
-use holdfast_conversation::agent::event::AgentInput;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Pull};
-use holdfast_conversation::session::input::{Act, ActRequest, FromAgent, Input};
-use holdfast_conversation::session::{Decision, DecisionContext, Draft, Phase, Rejection, Session};
+use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Pull};
+use holdfast_domain::session::input::{Act, ActRequest, FromAgent, Input};
+use holdfast_domain::session::{Decision, DecisionContext, Draft, Phase, Rejection, Session};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::history::idempotency;
 use holdfast_store::store::journal::ids::{IdLookup, hash};
 use holdfast_store::store::rows::WriteRejection;
 
+pub(super) use self::id_search::IdSearch;
 use self::id_search::Location;
 use self::senders::{authors, canonical, sender};
 use super::center::report_template_failures;
@@ -275,8 +275,8 @@ impl Worker {
                 self.send_typing(journal, &decision);
                 self.send_channel_typing(journal, &decision);
                 let party = match decision.receipt {
-                    holdfast_conversation::session::Receipt::Joined { party } => Some(party),
-                    holdfast_conversation::session::Receipt::None => None,
+                    holdfast_domain::session::Receipt::Joined { party } => Some(party),
+                    holdfast_domain::session::Receipt::None => None,
                 };
                 if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, EventKind::Message { .. }))
                 {

@@ -2,8 +2,8 @@
 //! it is an amendment.
 
 use holdfast_base::types::JournalId;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::input::ActRequest;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::input::ActRequest;
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::history::{idempotency, reading};
 

@@ -1,8 +1,8 @@
 //! Who counts as the same sender when a message id is looked up (rule 9).
 
 use holdfast_base::types::MessageId;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{Actor, Event};
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{Actor, Event};
 use holdfast_store::store::addresses::is_channel_id;
 use holdfast_store::store::journal::ids::hash;
 

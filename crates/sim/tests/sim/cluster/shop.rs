@@ -4,12 +4,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_conversation::session::event::{BotProposal, CallOutcome};
-use holdfast_conversation::session::input::BotAct;
-use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_base::types::SessionId;
+use holdfast_domain::session::event::{BotProposal, CallOutcome};
+use holdfast_domain::session::input::BotAct;
+use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_shard_api::api::outbound::{ActionCall, Answer, OutboundPort, Request};
 use holdfast_store::store::rows::BoxFuture;
-use holdfast_base::types::SessionId;
 use parking_lot::Mutex;
 
 use crate::world::{Rng, World};

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_conversation::session::event::{ActionEnd, ActionEvent, ActionOutcome, ActionStep, Event, EventKind};
 use holdfast_base::types::{Seq, SessionId};
+use holdfast_domain::session::event::{ActionEnd, ActionEvent, ActionOutcome, ActionStep, Event, EventKind};
 
 use super::{Oracle, replay};
 use crate::cluster::shop::Arrival;

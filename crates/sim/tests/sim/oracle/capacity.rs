@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_conversation::agent::event::AgentEventKind;
+use holdfast_base::types::{AgentId, JournalId, Purpose, ReservationId, Terms};
+use holdfast_domain::agent::event::AgentEventKind;
 use holdfast_shard_api::api::AgentSummary;
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::keys;
 use holdfast_store::store::rows::Table;
-use holdfast_base::types::{AgentId, JournalId, Purpose, ReservationId, Terms};
 
 use super::replay;
 use crate::people::words::AGENTS;

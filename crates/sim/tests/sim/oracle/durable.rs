@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::{Receipt, RequestError};
 use holdfast_base::types::MessageId;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::{Receipt, RequestError};
 
 use super::Session;
 

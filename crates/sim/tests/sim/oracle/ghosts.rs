@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::event::Event;
 
 use super::Session;
 

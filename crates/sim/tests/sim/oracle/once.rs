@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use holdfast_conversation::session::event::Event;
-use holdfast_shard_api::api::{Receipt, RequestError};
 use holdfast_base::types::MessageId;
+use holdfast_domain::session::event::Event;
+use holdfast_shard_api::api::{Receipt, RequestError};
 
 use super::Session;
 

@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use holdfast_conversation::session::event::Event;
 use holdfast_base::types::{Audience, Seq};
+use holdfast_domain::session::event::Event;
 
 use super::{Level, Session};
 

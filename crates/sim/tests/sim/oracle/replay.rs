@@ -1,13 +1,13 @@
 //! Guarantee P10: replaying a record's events reproduces the state that was archived with them.
 
 use bytes::Bytes;
-use holdfast_conversation::session::Session as Machine;
-use holdfast_conversation::session::event::Event;
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_domain::session::Session as Machine;
+use holdfast_domain::session::event::Event;
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::keys;
 use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
 use holdfast_store::store::rows::Table;
-use holdfast_base::types::{JournalId, Seq, SessionId};
 
 use crate::store::Store;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use holdfast_conversation::session::event::Event;
 use holdfast_base::types::{Audience, PartyId};
+use holdfast_domain::session::event::Event;
 
 use super::Level;
 

@@ -1,9 +1,9 @@
 //! Simulated agents. They sign in, accept or decline offers, chat, finish conversations, and sometimes
 //! disappear.
 
-use holdfast_conversation::agent::event::{AgentAct, Held, Stage};
-use holdfast_conversation::session::input::Act;
 use holdfast_base::types::{AgentId, Audience, MessageId, ReservationId, SessionId};
+use holdfast_domain::agent::event::{AgentAct, Held, Stage};
+use holdfast_domain::session::input::Act;
 
 use super::ClientEnv;
 use super::words::{ask, message, staff};

@@ -1,10 +1,10 @@
 //! Simulated customers. Each creates a session, sends messages and duplicates, and then leaves, closes or
 //! disappears.
 
-use holdfast_conversation::session::event::AfterLeave;
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::{Receipt, RequestError};
 use holdfast_base::types::{Audience, SessionId};
+use holdfast_domain::session::event::AfterLeave;
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::{Receipt, RequestError};
 
 use super::words::{ask, create_act, customer, message};
 use super::{ClientEnv, follower};

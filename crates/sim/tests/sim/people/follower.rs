@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
-use holdfast_store::runtime::mpsc;
-use holdfast_conversation::session::Phase;
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
 use holdfast_base::types::{Seq, SessionId};
+use holdfast_domain::session::Phase;
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
+use holdfast_store::runtime::mpsc;
 
 use super::ClientEnv;
 use crate::net::Node;
@@ -118,7 +118,7 @@ impl Follower {
         if page.phase == Phase::Stopped && !page.more { End::Over } else { End::Again }
     }
 
-    fn shown(&mut self, event: &Arc<holdfast_conversation::session::event::Event>) {
+    fn shown(&mut self, event: &Arc<holdfast_domain::session::event::Event>) {
         self.env.oracle.shown((self.session, &self.principal), Seq(self.last), event);
         self.last = self.last.max(event.seq.0);
     }

@@ -13,11 +13,10 @@ use std::time::Duration;
 
 use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
-use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::rejection::Rejection;
-use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError};
-use holdfast_shard_api::api::{StaffRouter, place};
 use holdfast_base::types::SessionId;
+use holdfast_domain::session::input::ActRequest;
+use holdfast_domain::session::rejection::Rejection;
+use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError, StaffRouter, place};
 
 use crate::coverage::Coverage;
 use crate::log::Log;

@@ -1,9 +1,9 @@
 //! Simulated customers who ask a bot for a refund, and the supervisor who approves the large ones.
 
-use holdfast_conversation::session::event::{ActionCommand, ActionEvent, ActionStep, Actor, EventKind};
-use holdfast_conversation::session::input::Act;
-use holdfast_shard_api::api::Principal;
 use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
+use holdfast_domain::session::event::{ActionCommand, ActionEvent, ActionStep, Actor, EventKind};
+use holdfast_domain::session::input::Act;
+use holdfast_shard_api::api::Principal;
 
 use super::ClientEnv;
 use super::words::{self, SUPERVISOR, ask, create_act, customer, message};

@@ -4,13 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use holdfast_conversation::agent::event::{AgentEventKind, ReleaseReason};
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_domain::agent::event::{AgentEventKind, ReleaseReason};
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::epoch_start::EpochStart;
 use holdfast_store::store::journal::row::Stored;
 use holdfast_store::store::journal::{Epoch, keys};
 use holdfast_store::store::rows::{Mutation, Table};
-use holdfast_base::types::{JournalId, Seq};
 
 use super::replica::Replica;
 use super::{QUORUM, decrypted};

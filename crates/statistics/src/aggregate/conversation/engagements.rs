@@ -1,7 +1,7 @@
 //! Assignments, consults, conferences and bots.
 
 use holdfast_base::types::{AgentId, ConsultMode, PartyId, ReservationId, Role, Seq, Time, Via};
-use holdfast_conversation::session::event::{ConcludeReason, ConsultAccepted};
+use holdfast_domain::session::event::{ConcludeReason, ConsultAccepted};
 use holdfast_reports::Measure;
 
 use super::Tracker;

@@ -1,8 +1,8 @@
 //! Customers' waits in the team inbox, which are judged by their reply target and not as queue entries.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::session::SPAM;
-use holdfast_conversation::session::event::{Event, EventKind, InboxReason, InboxWait};
+use holdfast_domain::session::SPAM;
+use holdfast_domain::session::event::{Event, EventKind, InboxReason, InboxWait};
 use holdfast_reports::Measure;
 
 use super::Tracker;

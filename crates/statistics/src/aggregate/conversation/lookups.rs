@@ -1,8 +1,8 @@
 //! The lookups of `knowledge` bots. Each question counts once, with its last outcome.
 
 use holdfast_base::types::Time;
-use holdfast_conversation::session::event::Event;
-use holdfast_conversation::session::lookup::Lookup;
+use holdfast_domain::session::event::Event;
+use holdfast_domain::session::lookup::Lookup;
 use holdfast_reports::Measure;
 
 use super::Tracker;

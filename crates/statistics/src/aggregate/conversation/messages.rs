@@ -1,7 +1,7 @@
 //! Volume and response times.
 
 use holdfast_base::types::{Audience, Role, Time};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_reports::Measure;
 
 use super::Tracker;

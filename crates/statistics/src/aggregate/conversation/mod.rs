@@ -17,11 +17,11 @@ mod requests;
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, SessionId, Time};
-use holdfast_conversation::messaging_event;
-use holdfast_conversation::session::event::{
+use holdfast_domain::messaging_event;
+use holdfast_domain::session::event::{
     ActionStep, Actor, CloseReason, Event, EventKind, SessionInit, StepState,
 };
-use holdfast_conversation::session::{Session, WaitHistory};
+use holdfast_domain::session::{Session, WaitHistory};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::event::{Actor, Event, EventKind};
+use holdfast_domain::session::event::{Actor, Event, EventKind};
 
 /// Matches the events that are kept.
 macro_rules! kept_event {

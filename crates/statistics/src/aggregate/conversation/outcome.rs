@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::types::Time;
 use holdfast_config::center::Survey;
 use holdfast_config::center::flow::steps::ANSWERED;
-use holdfast_conversation::session::event::{Actor, CloseReason, DeadlineKind, ReplyDeadlineMissed};
+use holdfast_domain::session::event::{Actor, CloseReason, DeadlineKind, ReplyDeadlineMissed};
 use holdfast_reports::{Dimensions, Measure, Quarter, Vector};
 
 use super::ledger::Cell;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Time};
-use holdfast_conversation::session::event::{Actor, LeaveReason, Party};
+use holdfast_domain::session::event::{Actor, LeaveReason, Party};
 
 use super::Tracker;
 use super::queue::Requeue;

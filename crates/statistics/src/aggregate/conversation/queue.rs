@@ -1,7 +1,7 @@
 //! Queue entries and offers.
 
 use holdfast_base::types::{AgentId, Role, Time, Via};
-use holdfast_conversation::session::event::{Actor, CloseReason, OfferEnd};
+use holdfast_domain::session::event::{Actor, CloseReason, OfferEnd};
 use holdfast_reports::Measure;
 
 use super::Tracker;

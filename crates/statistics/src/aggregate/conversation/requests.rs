@@ -1,8 +1,8 @@
 //! Received and resolved conversations and first replies, on all channels. The session's definition of a
 //! waiting customer decides what is a request and what answers it.
 
-use holdfast_conversation::session::SPAM;
-use holdfast_conversation::session::event::{Actor, Event};
+use holdfast_domain::session::SPAM;
+use holdfast_domain::session::event::{Actor, Event};
 use holdfast_reports::Measure;
 
 use super::Tracker;

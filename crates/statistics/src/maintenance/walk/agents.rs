@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId};
-use holdfast_conversation::agent::AgentDay;
+use holdfast_domain::agent::AgentDay;
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
 use holdfast_store::store::codec::decode_agent;
 use holdfast_store::store::journal::keys;

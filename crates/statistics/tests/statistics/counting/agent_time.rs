@@ -1,9 +1,9 @@
 //! Signed-in time, from the events of the agent's state machine.
 
 use holdfast_base::types::{AgentId, MessageId, ReservationId, SessionId, Terms};
-use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentInput};
-use holdfast_conversation::agent::{AgentDay, CarriedOver, DevicePresence};
-use holdfast_conversation::session::event::ReservationCommand;
+use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentInput};
+use holdfast_domain::agent::{AgentDay, CarriedOver, DevicePresence};
+use holdfast_domain::session::event::ReservationCommand;
 use holdfast_reports::Dimension::{Agent, Unit};
 use holdfast_reports::{Basis, Measure};
 use holdfast_statistics::aggregate::{AgentContext, agent_day};

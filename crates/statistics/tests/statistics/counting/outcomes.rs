@@ -1,6 +1,6 @@
 //! What counts at the close: reasons, dispositions, surveys, tags and missed deadlines.
 
-use holdfast_conversation::session::event::{EventKind, Reopened, TagScope};
+use holdfast_domain::session::event::{EventKind, Reopened, TagScope};
 use holdfast_reports::Dimension::{Agent, MissedDeadline, Queue, Tag};
 use holdfast_reports::metric::{Metric, Options};
 use holdfast_reports::{Quarter, Vector};

@@ -1,6 +1,6 @@
 //! Rules that hold after any sequence of acts.
 
-use holdfast_conversation::session::event::EventKind;
+use holdfast_domain::session::event::EventKind;
 use holdfast_reports::{Basis, Measure, Vector, WAIT_CLASSES};
 use holdfast_statistics::aggregate::Summary;
 use proptest::prelude::*;

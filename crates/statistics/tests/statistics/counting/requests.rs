@@ -2,8 +2,8 @@
 
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{EventKind, FollowUpResolved, Reopened};
-use holdfast_conversation::session::{Session, WaitHistory};
+use holdfast_domain::session::event::{EventKind, FollowUpResolved, Reopened};
+use holdfast_domain::session::{Session, WaitHistory};
 use holdfast_reports::Dimension::{Agent, Queue};
 use holdfast_reports::Quarter;
 

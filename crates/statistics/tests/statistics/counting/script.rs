@@ -10,13 +10,13 @@ use holdfast_base::types::{
     Time,
 };
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
     Correction, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Notice, Park, Pull, PullReservation,
     SessionInit, StartOnChannel, TagChange, TagScope, Target,
 };
-use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
-use holdfast_conversation::session::{DecisionContext, Effect, Presence, Queues, Rejection, Session};
+use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use holdfast_domain::session::{DecisionContext, Effect, Presence, Queues, Rejection, Session};
 use holdfast_reports::{Basis, Dimension, Measure, Vector};
 use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
 use holdfast_text::masking::Masks;

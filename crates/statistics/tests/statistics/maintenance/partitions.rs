@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_audit::{Class, Entry, Outcome, restore};
 use holdfast_base::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
-use holdfast_conversation::contact::{Profile, SessionFacts};
+use holdfast_domain::contact::{Profile, SessionFacts};
 use holdfast_reports::{Dimension, Quarter};
 use holdfast_shard_api::history::records::month as record_month;
 use holdfast_shard_api::history::workbins::rows as dated_workbin_rows;

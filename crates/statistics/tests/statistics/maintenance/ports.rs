@@ -1,13 +1,14 @@
 //! The journal source and the supervision of jobs, on running shards.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, Audience, JournalId, MessageId, PartyId, Seq, SessionId};
-use holdfast_conversation::agent::event::AgentAct;
-use holdfast_conversation::session::event::{Actor, SessionInit};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::agent::event::AgentAct;
+use holdfast_domain::session::event::{Actor, SessionInit};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};

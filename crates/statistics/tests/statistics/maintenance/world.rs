@@ -3,15 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::{pending, ready};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::SeqCst;
 
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::{AbortHandle, abortable};
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::agent::event::AgentEvent;
+use holdfast_domain::session::event::Event;
 use holdfast_reports::{Day, Quarter};
 use holdfast_sample::{Plan, fill};
 use holdfast_shard::start;

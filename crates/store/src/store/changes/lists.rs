@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_base::types::Time;
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 

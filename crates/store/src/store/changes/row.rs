@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{JournalId, Seq, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 
 use crate::store::journal::{Unreadable, keys};
 use crate::store::rows::{self, Mutation, Table};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 
 use super::*;
 use crate::store::journal::record;

@@ -2,6 +2,6 @@
 
 pub mod cluster;
 
-pub use holdfast_conversation::stored::*;
+pub use holdfast_domain::stored::*;
 
 holdfast_base::codec::newtypes!(super::journal::Epoch);

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::Contact;
+use holdfast_domain::contact::Contact;
 
 use super::{ContactReader, keys};
 use crate::store::rows::{ReadError, Table};

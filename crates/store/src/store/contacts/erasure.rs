@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
-use holdfast_conversation::contact::{Contact, EntryId, Member, Profile, Year};
+use holdfast_domain::contact::{Contact, EntryId, Member, Profile, Year};
 
 use super::ContactReader;
 use super::keys::{self, Subject};

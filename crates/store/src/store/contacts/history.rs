@@ -6,8 +6,8 @@ use std::fmt;
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::contact::{Contact, EntryId, Item, Year, limits};
-use holdfast_conversation::session::Head;
+use holdfast_domain::contact::{Contact, EntryId, Item, Year, limits};
+use holdfast_domain::session::Head;
 
 use super::ContactReader;
 use super::keys::{self, Subject};

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use hmac::{Hmac, KeyInit, Mac};
 use holdfast_base::types::{ContactId, SessionId, Time};
-use holdfast_conversation::contact::{EntryId, Identifier, Profile, Year, names};
+use holdfast_domain::contact::{EntryId, Identifier, Profile, Year, names};
 use sha2::Sha256;
 
 use crate::store::journal::keys::number;

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::codec::Row;
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::{KeyKind, Probe, Profile, SearchKey};
+use holdfast_domain::contact::{KeyKind, Probe, Profile, SearchKey};
 
 use super::keys::{NAME_PARTS, partition};
 use super::rows::{VERSION, delete, encode, put};

@@ -9,10 +9,8 @@ use futures_util::future::{try_join, try_join_all};
 use holdfast_base::codec::{self, Store};
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{
-    Contact, EntryId, Item, Link, Note, Policy, Profile, SessionFacts, limits,
-};
-use holdfast_conversation::session::Head;
+use holdfast_domain::contact::{Contact, EntryId, Item, Link, Note, Policy, Profile, SessionFacts, limits};
+use holdfast_domain::session::Head;
 
 use super::rows::{Backfill, decode};
 use super::{Hasher, keys};

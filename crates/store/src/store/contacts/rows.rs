@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
-use holdfast_conversation::contact::{EntryId, Item, Link, Note, Profile, SessionFacts, Year};
+use holdfast_domain::contact::{EntryId, Item, Link, Note, Profile, SessionFacts, Year};
 
 use super::keys::{self, Subject};
 use crate::store::changes;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::{try_join, try_join_all};
 use holdfast_base::types::{ContactId, Time};
-use holdfast_conversation::contact::{Contact, Identifier, SearchTerm, limits, names};
+use holdfast_domain::contact::{Contact, Identifier, SearchTerm, limits, names};
 
 use super::ContactReader;
 use super::keys::NAME_PARTS;

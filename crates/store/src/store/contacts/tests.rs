@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::golden::assert_golden;
 use holdfast_base::types::{ContactId, SessionId, Time};
-use holdfast_conversation::contact::disclosure::TagSource;
-use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::disclosure::TagSource;
+use holdfast_domain::contact::provenance::{Supplied, Visit};
+use holdfast_domain::contact::{
     Applied, Decision, EntryId, Identifier, Item, Link, Member, Note, Profile, SessionFacts,
 };
 

@@ -6,12 +6,10 @@ use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::provenance::{Supplied, Visit};
-use holdfast_conversation::contact::withdrawal::Departure;
-use holdfast_conversation::contact::{
-    Contact, Identifier, IdentifierKind, Link, Profile, SessionFacts, limits,
-};
-use holdfast_conversation::session::Head;
+use holdfast_domain::contact::provenance::{Supplied, Visit};
+use holdfast_domain::contact::withdrawal::Departure;
+use holdfast_domain::contact::{Contact, Identifier, IdentifierKind, Link, Profile, SessionFacts, limits};
+use holdfast_domain::session::Head;
 
 use super::{ContactReader, HistoryRow};
 use crate::store::rows::ReadError;

@@ -7,9 +7,9 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{JournalId, MessageId, Seq, Time};
-use holdfast_conversation::session::event::{EventKind, Notice};
-use holdfast_conversation::session::redaction::Quotable;
-use holdfast_conversation::session::{Head, Session};
+use holdfast_domain::session::event::{EventKind, Notice};
+use holdfast_domain::session::redaction::Quotable;
+use holdfast_domain::session::{Head, Session};
 
 use super::{ERASED, Marker};
 use crate::store::addresses::is_channel_id;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
-use holdfast_conversation::session::{Head, RecordState};
+use holdfast_domain::session::{Head, RecordState};
 
 use super::ERASED;
 use crate::store::codec::encode_head;

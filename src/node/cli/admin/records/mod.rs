@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use holdfast_base::types::Time;
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::session::event::Event;
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::time;
 use holdfast_records::api::Action;

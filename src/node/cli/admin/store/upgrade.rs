@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use clap::Args;
 use holdfast_base::limits;
 use holdfast_config::center::level::FLOOR;
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::decisions::DecisionLog;
 use holdfast_shard::generation;
 use holdfast_shard_api::api::{Principal, RecordQuery};

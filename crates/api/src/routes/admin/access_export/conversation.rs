@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{PartyId, Role, Seq, SessionId, Time};
-use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, LinkKind, Notice};
-use holdfast_conversation::session::{Reader, Session};
+use holdfast_domain::session::amendments::Amendments;
+use holdfast_domain::session::event::{Actor, Event, EventKind, LinkKind, Notice};
+use holdfast_domain::session::{Reader, Session};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
@@ -145,8 +145,7 @@ impl Transcript {
     pub(super) fn userdata(&self) -> BTreeMap<&str, &str> {
         let all = self.session.data().iter().map(|(key, value)| (key.as_str(), value.as_str()));
         all.filter(|(key, _)| {
-            let is_shared =
-                key.starts_with("customer.") || *key == holdfast_conversation::session::email::REPLY_CC;
+            let is_shared = key.starts_with("customer.") || *key == holdfast_domain::session::email::REPLY_CC;
             (is_shared && self.views.customer.is_some()) != self.is_internal
         })
         .collect()

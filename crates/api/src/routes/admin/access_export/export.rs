@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::{Contact, Item, limits};
-use holdfast_conversation::session::event::Event;
+use holdfast_domain::contact::{Contact, Item, limits};
+use holdfast_domain::session::event::Event;
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{PartyId, Role, Time};
-use holdfast_conversation::contact::{Contact, Item};
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_domain::contact::{Contact, Item};
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_outbound::json::enums::RoleJson;
 use holdfast_outbound::json::time::Moment;
 use quick_xml::escape::escape;

@@ -17,7 +17,7 @@ use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use holdfast_audit::Event;
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_conversation::contact::Contact;
+use holdfast_domain::contact::Contact;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::NewErasure;
 use holdfast_shard_api::api::StaffRouter;

@@ -11,7 +11,7 @@ use holdfast_audit::Outcome;
 use holdfast_base::limits::CENTER_BYTES;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config_editor::{Caller, Edit, Finding, Proposal, Snapshot};
-use holdfast_conversation::session::rules::RuleReplay;
+use holdfast_domain::session::rules::RuleReplay;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::{self, Moment};
 use holdfast_shard_api::api::background::JournalSource;

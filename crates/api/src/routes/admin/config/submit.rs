@@ -9,7 +9,7 @@ use holdfast_audit::Class;
 use holdfast_config::center::Center;
 use holdfast_config::center::version::{Provenance, VersionSource, text_hash};
 use holdfast_config_editor::{Caller, Change, Changes, Edit, Finding, Proposal, Report, Review, Snapshot};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
 use holdfast_shard_api::api::{ApplyError, StaffRouter};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
     is_placeholder, limits,
 };

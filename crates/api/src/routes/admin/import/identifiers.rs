@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SharedNumbers, limits,
 };
 use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addresses, shorten};

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::event::{Event, EventKind, LeaveReason};
+use holdfast_domain::session::event::{Event, EventKind, LeaveReason};
 use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Value, json};
 

@@ -15,7 +15,7 @@ use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::{MAILBOX_PLACES, POLL_SECONDS};
 use holdfast_base::types::AgentId;
-use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::frames::{AgentState, OfferDetails};
 use holdfast_outbound::json::responses::Written;

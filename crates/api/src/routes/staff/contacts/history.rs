@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
-use holdfast_conversation::contact::{Change, limits};
+use holdfast_domain::contact::{Change, limits};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::ContactId;
 use holdfast_config::center::{Center, Service, meant};
-use holdfast_conversation::contact::{
+use holdfast_domain::contact::{
     self, ContactError, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits,
 };
 use holdfast_outbound::json::errors::{Code, Problem};

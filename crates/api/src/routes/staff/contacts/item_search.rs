@@ -1,7 +1,7 @@
 //! Searches the items that other systems have added to contacts, under the rules for contact history.
 
 use axum::Json;
-use holdfast_conversation::contact::EntryId;
+use holdfast_domain::contact::EntryId;
 use holdfast_indexer::item_excerpts;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::search::Snippet;

@@ -1,7 +1,7 @@
 //! Merging two contacts, and undoing a merge.
 
 use axum::Json;
-use holdfast_conversation::contact::Change;
+use holdfast_domain::contact::Change;
 use holdfast_outbound::json::errors::Problem;
 
 use super::bodies::{MergeContact, SplitContact};

@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::RawPathParams;
 use axum::http::StatusCode;
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::{Change, EntryId};
+use holdfast_domain::contact::{Change, EntryId};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 

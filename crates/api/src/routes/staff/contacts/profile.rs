@@ -4,7 +4,7 @@ use axum::Json;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::Change;
+use holdfast_domain::contact::Change;
 use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::bodies::{CreateContact, EditContact};

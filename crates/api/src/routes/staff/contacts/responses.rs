@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::contact::{self, Item, Profile, Written};
+use holdfast_domain::contact::{self, Item, Profile, Written};
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
 use serde::Serialize;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::flow::templates::Context;
-use holdfast_conversation::contact::{Contact, Written};
+use holdfast_domain::contact::{Contact, Written};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::Summary;
 

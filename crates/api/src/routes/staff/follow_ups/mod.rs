@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use holdfast_conversation::session::{FollowUpReason, Head};
+use holdfast_domain::session::{FollowUpReason, Head};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
@@ -17,13 +17,12 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::reach::FollowUpReach;
+pub(crate) use self::service::config_warnings;
 use super::sessions::start::located;
 use super::workbins::paging;
 use crate::http::Params;
 use crate::policy::{Caller, Session};
 use crate::resource::{Routes, SharedState, handlers};
-
-pub(crate) use self::service::config_warnings;
 
 pub(super) fn routes() -> Routes {
     handlers![list_follow_ups, show_follow_up, show_reach, dismiss_follow_up].merge(reply::routes())

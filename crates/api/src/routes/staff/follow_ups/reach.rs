@@ -2,7 +2,7 @@
 
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::Recipient;
+use holdfast_domain::session::Recipient;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::channel::OfferedTemplate;
 use holdfast_shard_api::api::Summary;

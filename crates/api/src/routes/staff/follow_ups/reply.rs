@@ -8,10 +8,10 @@ use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::signed;
-use holdfast_conversation::session::email::STARTED_BY;
-use holdfast_conversation::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::contact::signed;
+use holdfast_domain::session::email::STARTED_BY;
+use holdfast_domain::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
+use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::acts::messaging;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Summary;
@@ -261,7 +261,7 @@ fn first_message(
         let is_inherited = |key: &str| {
             key.starts_with(prefix)
                 && !signed::is_key(key)
-                && key != holdfast_conversation::session::WRONG_ADDRESS
+                && key != holdfast_domain::session::WRONG_ADDRESS
                 && (customer.has_email || !EMAIL_KEYS.contains(&key))
         };
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 use holdfast_config::center::Center;
 use holdfast_config_editor::Finding;
-use holdfast_conversation::session::Head;
+use holdfast_domain::session::Head;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::parking::Paging;
 

@@ -14,7 +14,7 @@ use futures_util::stream::{self, StreamExt as _};
 use holdfast_base::limits::PAGE_RECORDS;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::RecordState;
+use holdfast_domain::session::RecordState;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_outbound::json::responses::session::{RecordHead, Transcript};

@@ -3,8 +3,8 @@
 use axum::Json;
 use holdfast_base::types::SessionId;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::DeadlineKind;
+use holdfast_domain::session::Head;
+use holdfast_domain::session::event::DeadlineKind;
 use holdfast_indexer::{Key, state_filter};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::search::Snippet;

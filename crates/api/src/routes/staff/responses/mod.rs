@@ -11,7 +11,7 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, SessionId};
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::{NewVersion, Written};
 use holdfast_shard_api::api::{ApplyError, Document};

@@ -7,7 +7,7 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::event::ActionCommand;
+use holdfast_domain::session::event::ActionCommand;
 use holdfast_outbound::json::bodies::Bare;
 use holdfast_outbound::json::enums::ActionEffectJson;
 use holdfast_outbound::json::errors::{Code, Problem};

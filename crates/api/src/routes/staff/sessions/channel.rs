@@ -4,9 +4,9 @@ use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::content::Template;
-use holdfast_conversation::session::event::Actor;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::content::Template;
+use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::channel::{
     OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel,

@@ -2,8 +2,8 @@
 
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::email;
 use holdfast_outbound::json::acts::messaging::{cc_list, email_address};
 use holdfast_outbound::json::bodies::StaffCreate;
 use holdfast_outbound::json::errors::Problem;

@@ -6,7 +6,7 @@ use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::routing::{SessionRouting, VisibleNames};
 use holdfast_shard_api::api::Principal;

@@ -7,13 +7,11 @@ use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, ChannelKind};
-use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::email::REPLY_CC;
-use holdfast_conversation::session::event::{
-    ChannelOrigin, Correction, Reopened, SessionInit, StartOnChannel,
-};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::contact::{ChannelAddress, InvalidIdentifier, Policy};
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::email::REPLY_CC;
+use holdfast_domain::session::event::{ChannelOrigin, Correction, Reopened, SessionInit, StartOnChannel};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::{messaging, required};
 use holdfast_outbound::json::bodies::StaffCreate;
 use holdfast_outbound::json::errors::{Code, Problem};

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_conversation::session::lookup::Lookup;
+use holdfast_domain::session::lookup::Lookup;
 use holdfast_indexer::{Key, unanswered_filter};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;

@@ -2,10 +2,10 @@
 
 use holdfast_base::types::Role;
 use holdfast_config::center::flow::answers::SOLVED;
-use holdfast_conversation::session::email::SUBJECT;
-use holdfast_conversation::session::input::BotAct;
-use holdfast_conversation::session::lookup::Outcome;
-use holdfast_conversation::session::outbound::TranscriptEntry;
+use holdfast_domain::session::email::SUBJECT;
+use holdfast_domain::session::input::BotAct;
+use holdfast_domain::session::lookup::Outcome;
+use holdfast_domain::session::outbound::TranscriptEntry;
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::only_match;
 use holdfast_text::courtesy::is_goodbye_to;

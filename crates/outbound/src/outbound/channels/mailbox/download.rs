@@ -5,8 +5,8 @@ use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
 use holdfast_channel_adapters::Reason;
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::MediaRef;
+use holdfast_domain::session::email;
+use holdfast_domain::session::event::MediaRef;
 use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES, FileLocation, Headers};
 use holdfast_shard_api::api::outbound::Download;
 

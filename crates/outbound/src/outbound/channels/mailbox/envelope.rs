@@ -1,7 +1,7 @@
 //! The envelope of a received email. No I/O.
 
 use bytes::Bytes;
-use holdfast_conversation::session::event::{Envelope, HtmlOmitted};
+use holdfast_domain::session::event::{Envelope, HtmlOmitted};
 use holdfast_mail::html::Withheld;
 use holdfast_mail::{Email, credentials};
 

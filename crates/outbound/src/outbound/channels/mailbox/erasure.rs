@@ -4,8 +4,8 @@
 use holdfast_base::types::SessionId;
 use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::{Channel, Mailbox};
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email as keys;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::email as keys;
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, find_tokens};
 use holdfast_privacy::Originals;
 

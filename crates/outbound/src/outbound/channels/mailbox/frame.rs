@@ -9,11 +9,11 @@ use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channel_adapters::{ContentKind, Fallback, Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::email::{REPLY_CC, addresses};
-use holdfast_conversation::session::event::{Actor, DeliveryOutcome, Event, EventKind, LinkKind};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::amendments::Amendments;
+use holdfast_domain::session::email::{REPLY_CC, addresses};
+use holdfast_domain::session::event::{Actor, DeliveryOutcome, Event, EventKind, LinkKind};
 use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
 use holdfast_shard_api::api::{RequestError, Summary};
 

@@ -53,8 +53,8 @@ use holdfast_channel_adapters::{
 };
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::email::CONTENT_BYTES;
-use holdfast_conversation::session::event::CHANNEL_TEXT_BYTES;
+use holdfast_domain::session::email::CONTENT_BYTES;
+use holdfast_domain::session::event::CHANNEL_TEXT_BYTES;
 use holdfast_mail::{Dmarc, Headers, TrustedServer};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};

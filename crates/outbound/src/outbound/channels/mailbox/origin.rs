@@ -1,7 +1,7 @@
 //! Decides who wrote an email. Behind a group, a contact form or a forward, that is not the address in `From`,
 //! under which strangers would share a conversation. No I/O.
 
-use holdfast_conversation::session::email as keys;
+use holdfast_domain::session::email as keys;
 use holdfast_mail::{
     Body, Dmarc, Email, Forward, Headers, Kind, ReplyToken, Sender, Thread, TokenKey, is_at_public_provider,
     is_no_reply,

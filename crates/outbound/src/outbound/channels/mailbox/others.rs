@@ -1,7 +1,7 @@
 //! Emails from others than the customer: another of our mailboxes, and a person whom we have copied.
 
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_conversation::session::email as keys;
+use holdfast_domain::session::email as keys;
 use holdfast_mail::{Dmarc, Email, Kind, ReplyToken, TokenKey};
 use holdfast_shard_api::api::messaging::inbound::InboundEvent;
 

@@ -6,9 +6,9 @@ use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channel_adapters::{Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{Actor, EventKind, Notice};
-use holdfast_conversation::session::forward;
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{Actor, EventKind, Notice};
+use holdfast_domain::session::forward;
 use holdfast_mail::{Email, Thread};
 use holdfast_shard_api::api::{EventPage, RequestError};
 

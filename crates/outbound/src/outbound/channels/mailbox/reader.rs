@@ -7,9 +7,9 @@ use std::time::Duration;
 use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::event::{Actor, CHANNEL_FILES, Redirect};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Rejection, email};
+use holdfast_domain::session::event::{Actor, CHANNEL_FILES, Redirect};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::{Rejection, email};
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email as keys;
-use holdfast_conversation::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::email as keys;
+use holdfast_domain::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
 use holdfast_mail::{
     Body, Dmarc, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable,
     lines_below_headers,

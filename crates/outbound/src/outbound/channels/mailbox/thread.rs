@@ -2,8 +2,8 @@
 //! belong in another person's thread. No I/O.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email as keys;
+use holdfast_domain::contact::ChannelAddress;
+use holdfast_domain::session::email as keys;
 use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_ID, Thread, TokenKey, Topic};
 use holdfast_shard_api::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
 

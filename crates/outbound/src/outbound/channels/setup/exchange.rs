@@ -3,10 +3,8 @@
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_channel_adapters::Finding;
-use holdfast_conversation::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus,
-};
-use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_domain::session::event::{Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::RequestError;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! The quoted part of a forward, as text and as HTML.
 
 use holdfast_channel_adapters::render::html;
-use holdfast_conversation::session::forward::OURS;
+use holdfast_domain::session::forward::OURS;
 
 use super::{MUTED, QUOTE, direction, marked, split_picture, to_plain};
 

@@ -11,8 +11,8 @@ use holdfast_base::types::{PartyId, Time};
 use holdfast_channel_adapters::Markup;
 use holdfast_channel_adapters::render::{html, markdown};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::forward::split;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::forward::split;
 use jiff::Timestamp;
 use lettre::message::{MultiPart, SinglePart};
 

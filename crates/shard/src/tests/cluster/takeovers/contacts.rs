@@ -2,11 +2,12 @@
 //! be the same as if a single thread had made the decisions in their stored order.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::SeqCst;
 
 use futures_util::future::{join, join_all};
 use holdfast_base::types::{ContactId, Time};
-use holdfast_conversation::contact::{Contact, Identifier, Identify, SessionFacts, matching};
+use holdfast_domain::contact::{Contact, Identifier, Identify, SessionFacts, matching};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_shard_api::api::place::shard_of_directory;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use futures_util::future::{join, join_all};
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::event::{EventKind, FollowUpResolved};
-use holdfast_conversation::session::input::Act;
+use holdfast_domain::session::event::{EventKind, FollowUpResolved};
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::parking::Paging;
 

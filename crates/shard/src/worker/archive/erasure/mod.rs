@@ -5,15 +5,15 @@ mod serve;
 mod steps;
 mod writes;
 
-use self::steps::{Erasure, Prepared};
-pub(in crate::worker) use self::writes::BackgroundWrites;
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_conversation::session::{Rejection, Session};
+use holdfast_domain::session::{Rejection, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::ErasureOrder;
 use holdfast_store::runtime::oneshot;
 use holdfast_store::store::erasure::Marker;
 
+use self::steps::{Erasure, Prepared};
+pub(in crate::worker) use self::writes::BackgroundWrites;
 use super::store;
 use crate::worker::journal::{JournalState, Journals, OpenJournal, PendingInput, Stage};
 use crate::worker::{BUSY, Completion, Key, Worker};

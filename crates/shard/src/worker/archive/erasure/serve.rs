@@ -1,11 +1,11 @@
 //! Responds to the inputs of an erased conversation, from its stub.
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, Redirect, Reopened, SendHistory,
 };
-use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::{Head, Rejection};
+use holdfast_domain::session::input::Act;
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_shard_api::api::messages::ToSession;
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::erasure::Stub;

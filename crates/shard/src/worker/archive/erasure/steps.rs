@@ -2,7 +2,7 @@
 //! no later step needs.
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
-use holdfast_conversation::session::{Head, Rejection};
+use holdfast_domain::session::{Head, Rejection};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::api::background::erasure::ErasureRequest;

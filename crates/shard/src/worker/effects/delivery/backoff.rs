@@ -61,7 +61,7 @@ fn millis(duration: Duration) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_conversation::session::event::DeliveryReason;
+    use holdfast_domain::session::event::DeliveryReason;
 
     use super::*;
 

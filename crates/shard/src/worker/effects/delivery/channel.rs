@@ -6,11 +6,11 @@ use std::sync::Arc;
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, Role, Seq, Time};
 use holdfast_config::center::messaging::{Channel, OnUnknown};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
 };
-use holdfast_conversation::session::input::Input;
-use holdfast_conversation::session::{Decision, NextSend, Reader, Session};
+use holdfast_domain::session::input::Input;
+use holdfast_domain::session::{Decision, NextSend, Reader, Session};
 use holdfast_shard_api::api::messaging::delivery::{
     AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
     TypingIndicator,

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind,
 };
-use holdfast_conversation::session::{Session, TargetState};
+use holdfast_domain::session::{Session, TargetState};
 use holdfast_store::metrics::{self, BacklogEntry};
 
 use super::Situation;

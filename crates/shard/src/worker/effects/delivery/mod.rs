@@ -21,23 +21,22 @@ mod webhook;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) use self::meter::{
-    PendingGauges, forget_removed_destinations, record_delivery_metrics, record_receipt_metrics,
-};
-pub(crate) use self::run::Deliveries;
 use holdfast_base::limits;
 use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::Actor;
-use holdfast_conversation::session::event::{
-    DeliveryRecorded, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
+use holdfast_domain::session::event::{
+    Actor, DeliveryRecorded, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
 };
-use holdfast_conversation::session::input::{Act, ActRequest, Input};
-use holdfast_conversation::session::{NextSend, Phase, Session, TargetState};
+use holdfast_domain::session::input::{Act, ActRequest, Input};
+use holdfast_domain::session::{NextSend, Phase, Session, TargetState};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload};
 use holdfast_shard_api::api::outbound::OutboundPort;
 use holdfast_store::store::rows::BoxFuture;
 
+pub(crate) use self::meter::{
+    PendingGauges, forget_removed_destinations, record_delivery_metrics, record_receipt_metrics,
+};
+pub(crate) use self::run::Deliveries;
 use self::run::{Run, Status};
 use crate::worker::journal::{Journals, OpenJournal, Trigger};
 use crate::worker::{Completion, Key, Worker};

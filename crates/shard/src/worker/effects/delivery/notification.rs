@@ -4,11 +4,11 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{Seq, Time};
-use holdfast_conversation::session::Reader;
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::Reader;
+use holdfast_domain::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
 };
-use holdfast_conversation::session::input::Input;
+use holdfast_domain::session::input::Input;
 use holdfast_shard_api::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
 use holdfast_store::store::rows::{BoxFuture, ReadError};
 

@@ -2,9 +2,9 @@
 //! worker's.
 
 use holdfast_base::types::{Seq, Time};
-use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{TargetId, TargetKind};
-use holdfast_conversation::session::input::Input;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::event::{TargetId, TargetKind};
+use holdfast_domain::session::input::Input;
 
 use crate::worker::journal::OpenJournal;
 

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, PartyId, Seq};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
-use holdfast_conversation::session::redaction::Redactions;
-use holdfast_conversation::session::{Reader, Session};
+use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_domain::session::redaction::Redactions;
+use holdfast_domain::session::{Reader, Session};
 use holdfast_shard_api::api::messaging::delivery::{Author, Deferral, Outcome};
 use holdfast_shard_api::history::reading;
 use holdfast_store::store::journal::epoch_start::Chain;

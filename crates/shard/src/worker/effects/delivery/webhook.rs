@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, Time};
-use holdfast_conversation::session::event::{
+use holdfast_domain::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, TargetKind, TargetRemoval,
 };
-use holdfast_conversation::session::input::Input;
-use holdfast_conversation::session::{Phase, Reader};
+use holdfast_domain::session::input::Input;
+use holdfast_domain::session::{Phase, Reader};
 use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
 use holdfast_store::store::rows::BoxFuture;
 

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
-use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::redaction::{QuoteFinder, RANGES_MAX, TEXT, is_subject};
+use holdfast_domain::session::amendments::Amendments;
+use holdfast_domain::session::redaction::{QuoteFinder, RANGES_MAX, TEXT, is_subject};
 use holdfast_outbound::json::errors::Problem;
 
 use super::thread::{MATCHES_MAX, Match};

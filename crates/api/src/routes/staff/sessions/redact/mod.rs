@@ -11,13 +11,11 @@ use axum::Json;
 use axum::extract::RawPathParams;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::contact::SessionFacts;
-use holdfast_conversation::session::Rejection;
-use holdfast_conversation::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
-use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::redaction::{
-    CopyFinder, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT,
-};
+use holdfast_domain::contact::SessionFacts;
+use holdfast_domain::session::Rejection;
+use holdfast_domain::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
+use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::session::redaction::{CopyFinder, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT};
 use holdfast_outbound::decisions::{self, Decision};
 use holdfast_outbound::json::bodies::TextRange;
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -26,12 +24,11 @@ use holdfast_shard_api::api::{Principal, Receipt, RequestError, StaffRouter};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+pub(crate) use self::forwards::remove_unsent_copies;
 use crate::http::Body;
 use crate::policy::{ApiState, Caller, Key, Redactable, Session};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::unavailable;
-
-pub(crate) use self::forwards::remove_unsent_copies;
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
 const ARCHIVING_PAUSES: [u64; 4] = [10, 50, 250, 1_000];

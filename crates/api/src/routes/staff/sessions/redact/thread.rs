@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::session::event::{CharRange, EventKind};
-use holdfast_conversation::session::redaction::Inheritable;
+use holdfast_domain::session::event::{CharRange, EventKind};
+use holdfast_domain::session::redaction::Inheritable;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Receipt;
 use holdfast_shard_api::history::related::Relation;

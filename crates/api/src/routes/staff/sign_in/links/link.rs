@@ -4,7 +4,7 @@
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Agent;
 use holdfast_config::center::integrations::Mail;
-use holdfast_conversation::session::outbound::Email;
+use holdfast_domain::session::outbound::Email;
 use holdfast_mail::credentials::Credential;
 
 use super::super::profile::StaffLanguage;

@@ -4,7 +4,7 @@ use holdfast_base::types::Seq;
 
 use crate::session::Session;
 use crate::session::event::{Actor, Event, EventKind, Identified, Notice, TagChange, TagScope};
-use crate::session::state::center::contact::{ContactState, IDENTIFYING};
+use crate::session::state::contact::{ContactState, IDENTIFYING};
 
 impl Session {
     pub(super) fn apply_contact(&mut self, event: &Event) {

@@ -6,7 +6,7 @@ use holdfast_config::center::Timers;
 use proptest::prelude::*;
 
 use super::Play;
-use super::center::collaboration::{COLLABORATION, consults_are_sound};
+use super::features::collaboration::{COLLABORATION, consults_are_sound};
 use super::play::replay;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};

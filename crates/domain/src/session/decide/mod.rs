@@ -1,8 +1,16 @@
 //! Decides what an input causes: identifies the caller, dispatches the act, and works out the consequences on
 //! a copy of the state. A plain message needs no copy. Never changes the session itself.
 
+mod consult;
+mod contact;
+mod deadlines;
+mod erasure;
+mod follow_up;
+mod park;
+mod pull;
+mod tags;
+mod wake;
 mod action;
-mod center;
 mod chat;
 mod closing;
 mod custom_flow;

@@ -6,7 +6,7 @@ use holdfast_config::center::StaffRole;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Seen};
 use crate::session::input::ActRequest;
-use crate::session::state::center::inbox::MENTIONS_MAX;
+use crate::session::state::inbox::MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 impl Session {

@@ -13,7 +13,7 @@ use crate::session::event::{
     Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope, Target,
     UnparkReason,
 };
-use crate::session::state::center::inbox::MENTIONS_MAX;
+use crate::session::state::inbox::MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Draft, Phase, Session, TemplateFailure};
 
 /// No further rule starts once the rules of a decision have this many events.

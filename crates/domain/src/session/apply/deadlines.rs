@@ -4,7 +4,7 @@ use holdfast_base::types::{Audience, Role, Seq, Time, Via};
 
 use crate::session::Session;
 use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, Target};
-use crate::session::state::center::deadlines::DeadlineState;
+use crate::session::state::deadlines::DeadlineState;
 
 impl Session {
     /// Runs after the fold. `had_reply` tells whether a person's message stood before the event.

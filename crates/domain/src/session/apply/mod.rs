@@ -1,8 +1,13 @@
 //! How each event changes the state. This never rejects an event or panics, whatever the order of events,
 //! because an old journal must open in every later release.
 
+mod consult;
+mod contact;
+mod deadlines;
+mod park;
+mod pull;
+mod tags;
 mod action;
-mod center;
 mod chat;
 mod corrections;
 mod flow;
@@ -22,7 +27,11 @@ impl Session {
         self.apply_excerpt(event);
         self.apply_kind(event);
         self.apply_action_dialog(event);
-        self.apply_center(event);
+        self.apply_consult(event);
+        self.apply_contact(event);
+        self.apply_park(event);
+        self.apply_pull(event);
+        self.apply_tags(event);
         self.apply_messaging(event);
         self.apply_corrections(event);
         let before = self.inbox_facts();

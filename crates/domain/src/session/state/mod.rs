@@ -1,8 +1,16 @@
 //! The state of a session, and its field numbers in a checkpoint (see [`holdfast_base::codec`]). It is derived from
 //! events only, and holds no transcript.
 
+pub(crate) mod consult;
+pub(crate) mod contact;
+pub(crate) mod corrections;
+pub(crate) mod deadlines;
+pub(crate) mod deferral;
+pub(crate) mod inbox;
+pub(crate) mod park;
+pub(crate) mod pull;
+pub(crate) mod tags;
 pub(crate) mod action;
-pub(crate) mod center;
 mod excerpt;
 mod flow;
 mod head;
@@ -104,22 +112,22 @@ pub struct Session {
     pub(crate) idle: IdleTimes,
     #[store(60, default)]
     #[show]
-    pub(crate) contact: center::contact::ContactState,
+    pub(crate) contact: contact::ContactState,
     #[store(61, default)]
     #[show]
-    pub(crate) consults: center::consult::ConsultState,
+    pub(crate) consults: consult::ConsultState,
     #[store(62, default)]
     #[show]
-    pub(crate) pull: center::pull::PullState,
+    pub(crate) pull: pull::PullState,
     #[store(63, default)]
     #[show]
-    pub(crate) park: center::park::ParkState,
+    pub(crate) park: park::ParkState,
     #[store(64, default)]
     #[show]
-    pub(crate) tags: center::tags::TagState,
+    pub(crate) tags: tags::TagState,
     #[store(65, default)]
     #[show]
-    pub(crate) deadlines: center::deadlines::DeadlineState,
+    pub(crate) deadlines: deadlines::DeadlineState,
     #[store(70, default)]
     #[show]
     pub(crate) messaging: messaging::MessagingState,
@@ -128,7 +136,7 @@ pub struct Session {
     pub(crate) follow_up: FollowUpState,
     #[store(130, default)]
     #[show]
-    pub(crate) inbox: center::inbox::InboxState,
+    pub(crate) inbox: inbox::InboxState,
     #[store(139, default)]
     pub(crate) excerpt: Option<Box<excerpt::ExcerptState>>,
     #[store(140, default)]
@@ -136,7 +144,7 @@ pub struct Session {
     pub(crate) waits: Waits,
     #[store(160, default)]
     #[show]
-    pub(crate) corrections: Option<Box<center::corrections::CorrectionState>>,
+    pub(crate) corrections: Option<Box<corrections::CorrectionState>>,
     #[store(180, default)]
     #[show]
     pub(crate) actions: Option<Box<action::ActionState>>,
@@ -250,15 +258,15 @@ impl Session {
             tally: Tally::default(),
             files: VecDeque::new(),
             idle: IdleTimes::default(),
-            contact: center::contact::ContactState::default(),
-            consults: center::consult::ConsultState::default(),
-            pull: center::pull::PullState::default(),
-            park: center::park::ParkState::default(),
-            tags: center::tags::TagState::default(),
-            deadlines: center::deadlines::DeadlineState::default(),
+            contact: contact::ContactState::default(),
+            consults: consult::ConsultState::default(),
+            pull: pull::PullState::default(),
+            park: park::ParkState::default(),
+            tags: tags::TagState::default(),
+            deadlines: deadlines::DeadlineState::default(),
             messaging: messaging::MessagingState::default(),
             follow_up: FollowUpState::default(),
-            inbox: center::inbox::InboxState::default(),
+            inbox: inbox::InboxState::default(),
             excerpt: None,
             waits: Waits::default(),
             corrections: None,

@@ -12,8 +12,8 @@ use holdfast_config::center::{Monitoring, ServiceText};
 use holdfast_config::flow::{self, Command};
 
 use super::action::ActionMove;
-use super::center::consult::ConsultMove;
-use super::center::wake::WakeMove;
+use super::consult::ConsultMove;
+use super::wake::WakeMove;
 use super::inbox::InboxMove;
 use super::messaging::notify::EmailMove;
 use super::{DecisionBuilder, custom_flow};

@@ -11,7 +11,7 @@ use holdfast_base::types::{AgentId, Audience, Role, Time};
 use holdfast_config::center::messaging::Channel;
 
 use super::DecisionBuilder;
-use super::center::deadlines::after_open_time;
+use super::deadlines::after_open_time;
 use crate::session::event::{
     Actor, DeadlineKind, EventKind, InboxChanged, InboxReason, InboxWait, OfferEnd, UnparkReason,
 };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, ContactId, Seq, SessionId, Time};
 
-use super::center::park::Parking;
+use super::park::Parking;
 use super::messaging::delivery::Undelivered;
 use super::{Excerpt, Phase, Session};
 use crate::session::email::EmailLinks;

@@ -10,7 +10,7 @@ use crate::contact::{
 use crate::session::Session;
 use crate::session::email::STARTED_BY;
 use crate::session::event::{Actor, Event, Identified, SessionInit};
-use crate::session::state::center::contact::IDENTIFYING;
+use crate::session::state::contact::IDENTIFYING;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 
 impl Session {

@@ -1,8 +1,8 @@
 //! Tests of the session's state machine. Each runs a written or random script, and checks the transcript.
 
+mod features;
 mod actions;
 mod bots;
-mod center;
 mod content;
 mod endings;
 mod endings_in_line;

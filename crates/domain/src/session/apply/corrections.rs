@@ -1,7 +1,7 @@
 //! Applies completions that can be undone, and links to other conversations.
 
 use crate::session::event::{Event, EventKind, InboxReason, LinkKind, Linked};
-use crate::session::state::center::corrections::Completion;
+use crate::session::state::corrections::Completion;
 use crate::session::{Mark, Session};
 
 impl Session {

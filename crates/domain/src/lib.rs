@@ -10,7 +10,7 @@
 //! | Offer, absence and idle timers | `decide/timers.rs` |
 //! | Offers, transfers, wrap-up, tiers and the preferred agent | `decide/routing/` |
 //! | When a retry is a duplicate | `idempotency.rs` |
-//! | Consults, pulls, parking, tags, deadlines | `event/`, and `center/` in `state`, `apply` and `decide` |
+//! | Consults, pulls, parking, tags, deadlines | A file each in `event`, `state`, `apply` and `decide` |
 //! | Assignees, waits and mentions of the team inbox | `decide/inbox/`, `apply/inbox.rs` |
 //! | Follow-ups; leaving a message | `follow_up/`; `decide/deferral.rs` |
 //! | Channel rules, deliveries, notifications | `messaging/` in `event`, `state`, `apply` and `decide` |
