@@ -9,11 +9,11 @@ use holdfast_base::types::{Audience, PartyId, Seq, SessionId};
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{
     BoxFuture, Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter,
 };
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::codec;
 use parking_lot::Mutex;
 

@@ -10,8 +10,8 @@ use holdfast::node::config::{Role, Settings};
 use holdfast::node::lifecycle::Lifecycle;
 use holdfast_api::auth::creations::Bounds;
 use holdfast_api::auth::token::Signer;
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::{BoxFuture, SessionRouter};
-use holdfast_store::runtime::Runtime;
 
 use crate::insert::Insert;
 use crate::router::Floor;

@@ -22,7 +22,7 @@ use std::time::Duration;
 use arc_swap::ArcSwapOption;
 use bytes::Bytes;
 use holdfast_base::limits;
-use holdfast_store::runtime::{Runtime, watch};
+use holdfast_runtime::{Runtime, watch};
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection, fences,

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast::cassandra::connect::{self, ConnectError};
 use holdfast::cassandra::options::{Credentials, Options, Tls};
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::contract::{put, whole};
 use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows as _, Table, WriteRejection};
 

@@ -6,10 +6,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
+use holdfast_runtime::{Runtime, SteadyClock, watch};
 use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::api::background::JournalSource;
 use holdfast_store::metrics;
-use holdfast_store::runtime::{Runtime, SteadyClock, watch};
 use holdfast_store::store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::store::rows::ReadError;
 

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Batch, ReadError, Rows, Swap, Table, WriteError, WriteRejection};

@@ -15,7 +15,6 @@
 //! | Restores and signing keys | `status.rs` |
 
 pub mod metrics;
-pub mod runtime;
 pub mod store;
 
 // The derive macros expand to `crate::codec`.

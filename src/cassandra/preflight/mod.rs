@@ -12,14 +12,13 @@ mod tests;
 
 use std::sync::Arc;
 
+pub use facts::{ClusterConfig, Facts};
+pub use finding::{Finding, Severity, worst};
 use holdfast_encryption::rows::RowCipher;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use scylla::client::session::Session;
 
 use crate::cassandra::schema::SchemaError;
-
-pub use facts::{ClusterConfig, Facts};
-pub use finding::{Finding, Severity, worst};
 
 /// Gathers the facts and runs all checks.
 ///

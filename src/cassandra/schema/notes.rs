@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 use scylla::errors::ExecutionError;
 use scylla::response::query_result::QueryResult;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use scylla::client::session::Session;
 use scylla::statement::Statement;
 use uuid::Uuid;

@@ -7,7 +7,7 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::AcqRel;
 use std::time::Duration;
 
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 use holdfast_store::store::rows::{Mutation, WriteError};
 use parking_lot::Mutex;
 

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use anyhow::Context as _;
 use holdfast_base::limits;
 use holdfast_outbound::outbound::Outbound;
+use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::rows::embedded::{self, Embedded, Options};
 
@@ -82,7 +82,7 @@ pub(super) async fn run_blocking<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> anyhow::Result<T> {
-    let (done, result) = holdfast_store::runtime::oneshot::channel();
+    let (done, result) = holdfast_runtime::oneshot::channel();
     runtime.spawn_blocking(Box::new(move || {
         // The caller may have been canceled.
         let _ = done.send(work());

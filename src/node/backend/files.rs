@@ -9,8 +9,8 @@ use holdfast_outbound::files::backend::{Bucket, FileBackend};
 use holdfast_outbound::files::ledger::Ledger;
 use holdfast_outbound::files::retrying_store::RetryingStore;
 use holdfast_outbound::files::scanner::{Daemon, Scanner};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::background::erasure::Holds;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 
 use super::super::config::{FilesAt, Settings};

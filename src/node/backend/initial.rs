@@ -7,8 +7,8 @@ use holdfast_api::auth::password;
 use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource, text_hash};
 use holdfast_config::center::{self, Center, Origin, Source};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::{ApplyError, RequestError, StaffRouter};
-use holdfast_store::runtime::Runtime;
 
 use super::{knowledge, sample};
 use crate::node::cli::UsageError;

@@ -38,11 +38,11 @@ use holdfast_outbound::decisions::DecisionLog;
 use holdfast_outbound::files::sweep::Sweeper;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
+use holdfast_runtime::Runtime;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{BoxFuture, Rows};
 
 use super::assembly::{Build, BuiltBackend, Peering, Within};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use holdfast_base::types::Time;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::rows::embedded::Embedded;
 
 use super::embedded::run_blocking;

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
 use holdfast_outbound::decisions::{DecisionLog, Location, is_store_behind, last_served};
+use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::StoreStatus;
 

@@ -6,9 +6,9 @@ use anyhow::{Context as _, bail};
 use holdfast_base::limits;
 use holdfast_config::center::level::FLOOR;
 use holdfast_outbound::decisions::DecisionLog;
+use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_shard_api::config::upgrade::{Upgrade, UpgradeError};
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::status::StatusCell;
 
 use crate::node::config::StoreKind;

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_encryption::rows::{Encrypted, RowCipher};
+use holdfast_runtime::Runtime;
 use holdfast_shard::generation::{self, Change};
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 

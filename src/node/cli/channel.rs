@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use holdfast_outbound::outbound::channels::setup::{TemplateTable, test_phrase};
-use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::super::exit::Exit;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use holdfast_config::center::{Center, Service, meant};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_text::encoding;
 use holdfast_text::masking::{DEFAULT, Masked, Masks};
 use holdfast_text::normalize::hint;

@@ -8,8 +8,8 @@ use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use holdfast_config::center::integrations::schema::remove_unsupported_patterns;
 use holdfast_outbound::outbound::Outbound;
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::config::secrets::read_secret_files;
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_text::normalize::{hint, is_invisible};
 use serde_json::{Value, json};
 

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use anyhow::{bail, ensure};
 use clap::{Args, Subcommand};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::generation::{self, Change};
 use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_store::runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 
 use super::super::backend::cassandra::{cluster_config, options};

@@ -9,16 +9,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits;
 use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
 use holdfast_encryption::rows::{Encrypted, MARKER, RowCipher};
-
-pub(super) use self::source::{KeySource, read_key_file};
-use holdfast_base::limits;
+use holdfast_runtime::Runtime;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::codec::cluster::{self, Cluster};
 use holdfast_store::store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
 
+pub(super) use self::source::{KeySource, read_key_file};
 use super::config::{Encryption, Settings, StoreKind};
 use super::lifecycle::Lifecycle;
 

@@ -6,8 +6,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_encryption::keys::ROW_KEY;
+use holdfast_runtime::{Runtime, oneshot};
 use holdfast_store::metrics;
-use holdfast_store::runtime::{Runtime, oneshot};
 use holdfast_store::store::rows::Rows;
 
 use super::{slice, unlock, value};

@@ -12,8 +12,8 @@ use std::time::Duration;
 use axum::body::{Body, Bytes};
 use axum::http::{Request, header};
 use holdfast_base::limits::{REJECTED_UPLOAD_DRAIN, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_store::runtime::Runtime;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
 
 /// How many bytes of a rejected request's body the server discards, at most, before closing the connection.

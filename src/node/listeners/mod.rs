@@ -16,22 +16,20 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
+pub use connection::Io;
+pub(super) use connection::REQUEST_ID;
+use connection::{Connection, ConnectionSlot};
+pub(super) use files::OpenFileLimit;
 use holdfast_base::limits;
+use holdfast_runtime::Runtime;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use socket2::{Domain, Protocol, Socket, Type};
+pub use tls::{MutualTls, ReloadableTls, Tls, TlsError};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
 use super::config::ListenerConfig;
-
-pub use connection::Io;
-pub use tls::{MutualTls, ReloadableTls, Tls, TlsError};
-
-pub(super) use connection::REQUEST_ID;
-use connection::{Connection, ConnectionSlot};
-pub(super) use files::OpenFileLimit;
 
 /// The handler of a listener's connections.
 #[derive(Clone)]

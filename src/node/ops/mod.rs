@@ -25,6 +25,7 @@ use axum::http::request::Parts;
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
+pub use cluster::ClusterAdmin;
 use holdfast_api::http::limiter::take_turns;
 use holdfast_api::policy::request::Origin;
 use holdfast_api::routes::openapi::describe;
@@ -32,9 +33,10 @@ use holdfast_audit::AuditLog;
 use holdfast_base::limits;
 use holdfast_outbound::files::Files;
 use holdfast_outbound::outbound::channels::Channels;
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
+pub use problem::Problem;
 use tower::ServiceExt as _;
 use utoipa::PartialSchema as _;
 use utoipa::openapi::OpenApi;
@@ -42,9 +44,6 @@ use utoipa::openapi::OpenApi;
 use super::config::Role;
 use super::lifecycle::Lifecycle;
 use super::listeners::REQUEST_ID;
-
-pub use cluster::ClusterAdmin;
-pub use problem::Problem;
 
 /// An authenticated caller.
 #[derive(Clone, Debug, PartialEq, Eq)]

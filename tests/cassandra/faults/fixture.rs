@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::limits;
-use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::contract::whole;
 use holdfast_store::store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};
 

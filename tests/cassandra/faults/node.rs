@@ -7,7 +7,7 @@ use std::time::Duration;
 use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::schema::runner::{MigrationConfig, Runner};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_tools::corpus;
 use holdfast_tools::load::{self, Content, Credential, Pace, Transport};
 

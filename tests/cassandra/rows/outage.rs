@@ -6,7 +6,7 @@ use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::limits;
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::contract::{put, whole};
 use holdfast_store::store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
 

@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::contract::{put, whole};
 use holdfast_store::store::rows::{Batch, Rows, Slice, Table};
 

@@ -7,7 +7,7 @@ use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use holdfast::cassandra::schema::{Replication, SchemaError};
-use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 
 use crate::{contact_points, keyspace};

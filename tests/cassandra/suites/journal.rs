@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use holdfast::cassandra::{Cassandra, unchecked};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::contract::{self, Fixture};
 use holdfast_store::store::rows::Rows;
 

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::journal::record::{index, index_key, index_partition};
 use holdfast_store::store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
 use holdfast_store::store::rows::contract::whole;

@@ -89,7 +89,7 @@ async fn second_node_stops_idle_first_node() {
     first.metric("holdfast_store_assumption{code=\"redundancy\"} 1");
     let mut second = Node::with_log(&fresh, &points, log);
     second.ready();
-    assert_eq!(first.ended().code(), Some(holdfast_store::runtime::EXIT_GAVE_UP));
+    assert_eq!(first.ended().code(), Some(holdfast_runtime::EXIT_GAVE_UP));
     assert!(second.process.stop(TIMEOUT).expect("the node should exit").success());
 }
 

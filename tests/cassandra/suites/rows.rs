@@ -3,7 +3,7 @@
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::contract::{self, Fixture};
 use holdfast_store::store::rows::{Batch, Table};
 

@@ -85,5 +85,5 @@ fn three_servers() -> Option<Vec<SocketAddr>> {
 
 /// Makes this run's keys unique.
 fn uuid_of_the_run() -> u128 {
-    holdfast_store::runtime::SystemRuntime::start().random()
+    holdfast_runtime::SystemRuntime::start().random()
 }

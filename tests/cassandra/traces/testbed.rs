@@ -12,7 +12,7 @@ use bytes::Bytes;
 use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{self, Cassandra};
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_store::runtime::{SystemRuntime, oneshot};
+use holdfast_runtime::{SystemRuntime, oneshot};
 use holdfast_store::store::journal::lists::{self, ListPosition};
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{

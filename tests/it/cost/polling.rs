@@ -5,7 +5,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Revocation;
-use holdfast_store::runtime::Runtime as _;
+use holdfast_runtime::Runtime as _;
 use holdfast_store::store::rows::{Mutation, Table};
 
 use super::NEWEST;

@@ -1,6 +1,6 @@
 //! Behavior that takes minutes of simulated time.
 
-use holdfast_store::runtime::Runtime as _;
+use holdfast_runtime::Runtime as _;
 use holdfast_store::store::status::StoreStatus;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use holdfast_api::auth::token::{Claim, Purpose, Signer};
 use holdfast_base::types::{PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::embedded::{self, Options};
 use holdfast_store::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use axum::Router;
 use holdfast_base::types::{JournalId, Time};
+use holdfast_runtime::Runtime as _;
+use holdfast_runtime::paused::Clock;
 use holdfast_shard::restore::{Reconciler, journal_of};
-use holdfast_store::runtime::Runtime as _;
-use holdfast_store::runtime::paused::Clock;
 use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 use holdfast_store::store::rows::{Mutation, Rows, Table};
 use holdfast_store::store::status::{StatusCell, StoreStatus};

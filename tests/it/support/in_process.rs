@@ -6,10 +6,10 @@ use holdfast_api::ApiState;
 use holdfast_api::auth::creations::Bounds;
 use holdfast_api::auth::token::Signer;
 use holdfast_api::http::address::Proxies;
+use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::{LocalSettings, Options, Shards};
 use holdfast_shard_api::api::outbound::NoOutbound;
-use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::{Rows, embedded};
 use tempfile::TempDir;
 

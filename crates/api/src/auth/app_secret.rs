@@ -10,7 +10,7 @@ use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_encryption::cipher::NonceCipher;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 
 /// Precedes the Base64 of the nonce and the ciphertext. An unencrypted secret has no colon.
 const PREFIX: &str = "aes:";

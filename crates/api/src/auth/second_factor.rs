@@ -6,8 +6,8 @@ use holdfast_base::limits::Failures;
 use holdfast_base::types::Time;
 use holdfast_config::center::version::text_hash;
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::config::accounts::security::AccountSecurity;
-use holdfast_store::runtime::Runtime;
 use totp_rs::{Builder, Secret};
 
 use super::app_secret::SecretCipher;

@@ -16,7 +16,7 @@ use holdfast_base::limits::TOKEN_BYTES;
 use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
 use holdfast_outbound::json::errors::Code;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 
 use super::grant::{Grant, Holder};

@@ -11,7 +11,7 @@ use axum::http::header;
 use axum::response::{IntoResponse as _, Response};
 use futures_util::stream;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use tokio::sync::mpsc;
 
 use super::limiter::Turn;
@@ -178,7 +178,7 @@ pub type StreamError = BoxError;
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::runtime::SystemRuntime;
+    use holdfast_runtime::SystemRuntime;
 
     use super::*;
 

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::limits::{GOODBYE_APART, GOODBYE_SPREAD_MAX};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFuture};
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;

@@ -9,7 +9,7 @@ use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
@@ -124,7 +124,7 @@ impl Limiter {
 #[cfg(test)]
 mod tests {
     use futures_util::FutureExt as _;
-    use holdfast_store::runtime::SystemRuntime;
+    use holdfast_runtime::SystemRuntime;
 
     use super::*;
 

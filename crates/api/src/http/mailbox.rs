@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use holdfast_base::limits::MAILBOX_PLACES;
+use holdfast_runtime::mpsc;
 use holdfast_shard_api::api::{Delivery, Mailbox, MailboxMeter};
-use holdfast_store::runtime::mpsc;
 
 use super::paging::event_bytes;
 use super::unread::{self, Charge};

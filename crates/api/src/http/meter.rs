@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::MessageId;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 
 /// Records the duration and outcome of a request.
 pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {

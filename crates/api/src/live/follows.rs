@@ -14,9 +14,9 @@ use holdfast_domain::session::event::AfterLeave;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
+use holdfast_runtime::watch;
 use holdfast_shard_api::api::AgentSummary;
 use holdfast_shard_api::api::overview::Seen;
-use holdfast_store::runtime::watch;
 use holdfast_text::normalize::fold;
 
 use super::connection::{AtWork, Connection};

@@ -12,11 +12,11 @@ use holdfast_base::types::{AgentId, MessageId, Purpose, ReservationId, Seq, Sess
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::CapacityDemand;
 use holdfast_domain::session::input::ActRequest;
+use holdfast_runtime::{oneshot, watch};
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_shard_api::api::{
     AgentSummary, BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError,
 };
-use holdfast_store::runtime::{oneshot, watch};
 
 use super::agent_side::OfferedSession;
 use super::connection::AtWork;

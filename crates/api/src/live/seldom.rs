@@ -52,7 +52,7 @@ impl Seldom {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::runtime::mpsc;
+    use holdfast_runtime::mpsc;
 
     use super::*;
 

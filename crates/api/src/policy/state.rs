@@ -17,8 +17,8 @@ use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_outbound::outbound::knowledge::Knowledge;
 use holdfast_privacy::HoldCache;
+use holdfast_runtime::{Runtime, oneshot, watch};
 use holdfast_shard_api::api::SessionRouter;
-use holdfast_store::runtime::{Runtime, oneshot, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::boards::today::TodayCache;

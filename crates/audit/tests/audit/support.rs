@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
-use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::Time;
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,

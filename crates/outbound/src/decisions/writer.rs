@@ -1,14 +1,15 @@
 //! Writes entries. A caller waits briefly for its entry, but never fails because of the log: an outage of the
 //! bucket must not block a revocation or an opt-out.
 
-use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
+use holdfast_runtime::{Runtime, oneshot, watch};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
-use holdfast_store::runtime::{Runtime, oneshot, watch};
 use holdfast_store::store::rows::{Batch, Rows};
 use holdfast_store::store::status::StatusCell;
 use parking_lot::Mutex;

@@ -147,7 +147,7 @@ async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Op
 #[cfg(test)]
 mod tests {
     use holdfast_base::types::SessionId;
-    use holdfast_store::runtime::SystemRuntime;
+    use holdfast_runtime::SystemRuntime;
     use holdfast_store::store::rows::embedded::{Options, open};
 
     use super::*;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::rows::{Batch, Mutation, Page, Rows, Slice, WriteError, WriteRejection};
 
 use super::FilesError;

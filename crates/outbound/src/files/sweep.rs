@@ -11,9 +11,9 @@ use holdfast_base::types::{MessageId, Seq, Time};
 use holdfast_domain::session::event::{Actor, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 
 use super::ledger::{CleanupReason, LedgerEntry};
 use super::{FileCopy, Files, FilesError};

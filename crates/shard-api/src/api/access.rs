@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::{Binding, Revocation};
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 
 use super::{BoxFuture, RequestError, place};
 

@@ -3,7 +3,7 @@
 use holdfast_domain::contact::{
     ContactErased, ContactError, ContactRequest, Identification, Outcome, Written,
 };
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 
 use super::RequestError;
 

@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Weak};
 
-use holdfast_store::runtime::mpsc;
+use holdfast_runtime::mpsc;
 
 use super::Delivery;
 

@@ -10,7 +10,7 @@ use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::{AgentAct, AgentInput};
 use holdfast_domain::session::input::{ActRequest, FromAgent, ReservationReply};
 use holdfast_routing::WaitReport;
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 use holdfast_store::store::erasure::Marker;
 use holdfast_store::store::journal::epoch_start::Chain;
 

@@ -41,7 +41,7 @@ use holdfast_domain::session::event::{Actor, Event};
 pub use holdfast_domain::session::idempotency::Receipt;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 use holdfast_store::store::contacts::ContactReader;
 pub use holdfast_store::store::rows::BoxFuture;
 pub use mailbox::{Mailbox, MailboxMeter};

@@ -10,7 +10,7 @@ use holdfast_base::types::{AgentId, Role, SessionId, Time};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::session::event::DeadlineKind;
 use holdfast_domain::session::{Phase, Session};
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 use holdfast_store::store::journal::Epoch;
 use parking_lot::Mutex;
 use tokio::sync::Notify;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 pub use holdfast_ownership::View;
 use holdfast_ownership::{Answer, Command};
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 
 use crate::api::BoxFuture;
 

@@ -8,7 +8,7 @@ use arc_swap::ArcSwap;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
 use holdfast_config::center::{Center, Grant, Person, Queue, SecretFiles, Service};
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 use holdfast_text::masking::Masks;
 use parking_lot::Mutex;
 

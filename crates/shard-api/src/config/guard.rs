@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::limits::PROBLEMS_MAX;
 use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::rows::{ReadError, Rows};
 
 use super::centers::Centers;

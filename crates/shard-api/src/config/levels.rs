@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_ownership::{Command, Map, State};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 
 use crate::api::ownership::OwnershipLog;
 

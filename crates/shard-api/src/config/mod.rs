@@ -20,7 +20,7 @@ pub mod upgrade;
 mod upgrade_tests;
 pub mod versions;
 
-use holdfast_store::runtime::{Runtime, oneshot};
+use holdfast_runtime::{Runtime, oneshot};
 
 /// Runs blocking work on its own thread. `None` if the runtime dropped it.
 pub async fn off_thread<T: Send + 'static>(

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_config::center::{Secret, SecretFiles, is_secret_file_name};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_text::encoding;
 
 use super::centers::Centers;

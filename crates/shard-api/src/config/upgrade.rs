@@ -7,7 +7,7 @@ use std::sync::Arc;
 use holdfast_config::center::level::{self, FLOOR};
 use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
 use holdfast_config::center::{Origin, SecretFiles};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::rows::{ReadError, Rows};
 
 use super::centers::Centers;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures_util::FutureExt as _;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::{Provenance, VersionRow, text_hash};
-use holdfast_store::runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
 

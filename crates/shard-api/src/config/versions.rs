@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
 use holdfast_config::center::{self, Center, Origin, Parsed, Source, level};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};

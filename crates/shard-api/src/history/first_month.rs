@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use futures_util::future::{try_join, try_join_all};
 use holdfast_base::types::Time;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};

@@ -8,7 +8,7 @@ use futures_util::future::{try_join, try_join_all};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::contacts::ContactReader;
 use holdfast_store::store::journal::record::{index_key, index_partition, parse_index_key};
 use holdfast_store::store::monthly::{self, ListPage};

@@ -10,17 +10,16 @@ mod order;
 mod tests;
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::SeqCst;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::stream::{FuturesUnordered, StreamExt};
-
-pub use order::CheckPace;
-
-use holdfast_store::runtime::{Runtime, mpsc, watch};
+use holdfast_runtime::{Runtime, mpsc, watch};
 use holdfast_store::store::rows::{BoxFuture, FenceKey, FenceState, ReadError, Rows};
+pub use order::CheckPace;
 
 use self::order::{CheckOrder, Next};
 

@@ -11,11 +11,11 @@ use holdfast_base::types::routing::{RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_routing::{Ignored, Matchmaker, Proposal};
+use holdfast_runtime::{Runtime, SteadyClock, mpsc};
 use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::queues::{QueueStats, QueueStatus};
 use holdfast_shard_api::config::centers::Centers;
-use holdfast_store::runtime::{Runtime, SteadyClock, mpsc};
 
 use crate::services::local::LocalShards;
 
@@ -282,9 +282,9 @@ fn log_ignored(ignored: &Ignored) {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_runtime::oneshot;
+    use holdfast_runtime::paused::Clock;
     use holdfast_shard_api::config::secrets::SecretDirectory;
-    use holdfast_store::runtime::oneshot;
-    use holdfast_store::runtime::paused::Clock;
 
     use super::*;
     use crate::services::local::NoRemoteShards;

@@ -12,12 +12,11 @@ use futures_util::FutureExt as _;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_base::limits;
 use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus};
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_runtime::{mpsc, watch};
 use holdfast_shard_api::api::nodes::{Method, Peers};
 use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::runtime::{mpsc, watch};
+use holdfast_shard_api::api::{BoxFuture, place};
 use holdfast_store::store::{journal, rows};
 use tokio::sync::Notify;
 

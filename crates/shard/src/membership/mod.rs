@@ -25,16 +25,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
-use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
-
 pub use health_watch::HealthWatch;
-pub use owners::MapOwners;
-
 use holdfast_base::limits;
+use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
+use holdfast_runtime::{Runtime, mpsc, oneshot, watch};
 use holdfast_shard_api::api::nodes::{Peers, Timeout};
 use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_store::runtime::{Runtime, mpsc, oneshot, watch};
 use holdfast_store::store::rows;
+pub use owners::MapOwners;
 
 use self::incarnation::{EndReason, RunningIncarnation};
 use self::sites::{Cause, Isolation, Reach};

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_ownership::{Incarnation, Join, Map, Reason, State};
+use holdfast_runtime::watch;
 use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::runtime::watch;
 use holdfast_store::store::rows::FenceKey;
 use parking_lot::Mutex;
 

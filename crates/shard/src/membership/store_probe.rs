@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join_all, select};
 use holdfast_base::limits;
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::wire::Answer;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{FenceKey, FenceState, Rows};
 
 /// The result of a probe.

@@ -9,6 +9,7 @@ use holdfast_base::limits;
 use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_domain::session::input::ActRequest;
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::background::import::ToImporter;
 use holdfast_shard_api::api::contacts::ToDirectory;
 use holdfast_shard_api::api::messages::{
@@ -16,7 +17,6 @@ use holdfast_shard_api::api::messages::{
 };
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError};
-use holdfast_store::runtime::oneshot;
 
 use crate::services::local::{LocalShards, SendFailure};
 

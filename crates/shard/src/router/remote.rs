@@ -9,12 +9,12 @@ use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, SessionId};
+use holdfast_runtime::{Runtime, oneshot};
 use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, RequestError, place};
 use holdfast_shard_api::wire::{Answer, PeerError, PeerNote};
-use holdfast_store::runtime::{Runtime, oneshot};
 use parking_lot::Mutex;
 
 use crate::services::local::RemoteShards;
@@ -145,8 +145,8 @@ mod tests {
     use futures_util::stream::BoxStream;
     use holdfast_base::types::Time;
     use holdfast_base::types::routing::Availability;
+    use holdfast_runtime::paused::Clock;
     use holdfast_shard_api::api::nodes::NoResponse;
-    use holdfast_store::runtime::paused::Clock;
 
     use super::*;
 

@@ -9,6 +9,7 @@ use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, Person};
 use holdfast_domain::agent::event::AgentEvent;
+use holdfast_runtime::watch;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
 use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
 use holdfast_shard_api::api::backlog::UnitBacklog;
@@ -24,7 +25,6 @@ use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::{guard, versions};
 use holdfast_shard_api::history::list_rows::List;
 use holdfast_shard_api::history::{agent_days, threads};
-use holdfast_store::runtime::watch;
 use holdfast_store::store::contacts::ContactReader;
 
 use super::absent_assignees::AbsentAssignees;

@@ -10,6 +10,7 @@ use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_domain::contact::{ContactRequest, Identification, Identify, Outcome};
 use holdfast_domain::session::input::ActRequest;
+use holdfast_runtime::{mpsc, oneshot, watch};
 use holdfast_shard_api::api::background::import::ToImporter;
 use holdfast_shard_api::api::contacts::{DirectoryError, ToDirectory, identification};
 use holdfast_shard_api::api::messages::{
@@ -17,7 +18,6 @@ use holdfast_shard_api::api::messages::{
 };
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError, place};
-use holdfast_store::runtime::{mpsc, oneshot, watch};
 use parking_lot::RwLock;
 
 /// The channel senders for this node's workers, by shard. Also holds the sender for the matchmaker if the

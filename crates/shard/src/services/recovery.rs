@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use futures_util::future::OptionFuture;
 use holdfast_base::limits;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -319,7 +319,7 @@ mod tests {
     fn a_permit_rests_after_a_slow_read_but_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let queue = RecoveryQueue::new(holdfast_store::runtime::SystemRuntime::start());
+            let queue = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             // Every read is slower than this.
             queue.width.lock().quickest = 0;
             queue.list(queue.next().await, async {}).await;
@@ -340,7 +340,7 @@ mod tests {
     fn a_failover_defers_recovery_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let queue = RecoveryQueue::new(holdfast_store::runtime::SystemRuntime::start());
+            let queue = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             queue.defer();
             assert_eq!(queue.deferred_until.load(Ordering::Relaxed), 0);
             queue.few_until.store(u64::MAX, Ordering::Relaxed);
@@ -355,7 +355,7 @@ mod tests {
     fn there_are_many_permits_until_a_client_request_arrives() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let turns = RecoveryQueue::new(holdfast_store::runtime::SystemRuntime::start());
+            let turns = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             let turn = turns.next().await.unwrap();
             assert_eq!(turns.gate.available_permits(), limits::RECOVERIES_UNASKED - 1);
             turns.asked();
@@ -375,9 +375,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_large_takeover_has_many_permits_after_the_first_senders_and_until_its_end() {
-        let queue = RecoveryQueue::new(holdfast_store::runtime::paused::Clock::starting(
-            holdfast_base::types::Time(1_000),
-        ));
+        let queue =
+            RecoveryQueue::new(holdfast_runtime::paused::Clock::starting(holdfast_base::types::Time(1_000)));
         let permits = || {
             drop(queue.next());
             queue.gate.available_permits()

@@ -6,15 +6,14 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_ownership::Join;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_runtime::{Runtime, mpsc, oneshot};
 use holdfast_shard_api::api::nodes::{Method, Owner, Peers};
 use holdfast_shard_api::api::outbound::OutboundPort;
 use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{StaffRouter, place};
 use holdfast_shard_api::config::levels::Levels;
 use holdfast_shard_api::wire::Answer;
-use holdfast_store::runtime::{Runtime, mpsc, oneshot};
 use holdfast_store::store::rows::Rows;
 
 use super::{LocalSettings, StartError, poll, services};

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::SessionRouter;
 use holdfast_shard_api::api::nodes::Peers;
-use holdfast_store::runtime::Runtime;
 
 use crate::router::edge::EdgeView;
 use crate::router::{ClusterRouter, OwnerSearch};

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_base::limits;
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
@@ -21,7 +22,6 @@ use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::levels::Levels;
 use holdfast_shard_api::config::secrets::{self, SecretDirectory};
 use holdfast_shard_api::config::{responses, versions};
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::rows::{FenceKey, ReadError, Rows};

@@ -10,12 +10,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_ownership::{Epoch, Incarnation, Map, Reason, Shard};
+use holdfast_runtime::Runtime;
+use holdfast_store::store::journal;
 use parking_lot::Mutex;
 
 use self::collected::{ClockReading, Takeovers};
 pub use self::takeover::{Phases, SeenTakeover, TakeoverKind};
-use holdfast_store::runtime::Runtime;
-use holdfast_store::store::journal;
 
 /// A node's recent takeovers and handovers.
 pub struct TakeoverLog {

@@ -131,5 +131,5 @@ fn an_agent_who_polls_is_not_absent() {
 }
 
 fn clock_now() -> u64 {
-    holdfast_store::runtime::SystemRuntime::start().now().0
+    holdfast_runtime::SystemRuntime::start().now().0
 }

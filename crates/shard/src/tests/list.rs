@@ -33,7 +33,7 @@ pub(super) async fn pass_through(node: &Node, many: &[SessionId]) {
 
 /// Waits up to ten seconds until the list satisfies a condition.
 pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTreeSet<SessionId>) -> bool) {
-    let now = || holdfast_store::runtime::SystemRuntime::start().now().0;
+    let now = || holdfast_runtime::SystemRuntime::start().now().0;
     let deadline = now() + 10_000;
     loop {
         let (active, ids) = listed(of).await;

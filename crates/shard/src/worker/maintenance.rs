@@ -9,9 +9,9 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::select;
+use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::journal::lists::ListClock;
 use parking_lot::Mutex;

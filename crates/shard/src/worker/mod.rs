@@ -1,6 +1,6 @@
 //! The task that runs one shard. It passes inputs to the state machines of the shard's journals, stores their
 //! events, and performs their effects once the events behind them are published. It takes no locks, gets time
-//! and tasks only from [`holdfast_store::runtime::Runtime`], and knows no wire format.
+//! and tasks only from [`holdfast_runtime::Runtime`], and knows no wire format.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -43,11 +43,11 @@ use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::OutboundId;
 use holdfast_domain::session::event::{CallOutcome, Event, Identified};
+use holdfast_runtime::{SteadyClock, mpsc, oneshot};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{ToMatchmaker, ToSession, WorkerMessage};
 use holdfast_shard_api::api::outbound::Answer;
 use holdfast_shard_api::history::reading::Opened;
-use holdfast_store::runtime::{SteadyClock, mpsc, oneshot};
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::journal::lists::{ActiveList, ListClock};
 use holdfast_store::store::reading::Active;

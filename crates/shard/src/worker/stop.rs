@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use holdfast_base::types::JournalId;
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::Delivery;
-use holdfast_store::runtime::oneshot;
 
 use super::journal::{Journals, OpenJournal};
 use super::{Completion, Worker};

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::{Either, join, select};
+use holdfast_runtime::{mpsc, oneshot};
 use holdfast_shard_api::api::messages::WorkerMessage;
 use holdfast_shard_api::api::place;
-use holdfast_store::runtime::{mpsc, oneshot};
 use holdfast_store::store::journal::Epoch;
 use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;

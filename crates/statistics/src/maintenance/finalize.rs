@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::JournalId;
-use holdfast_store::runtime::{Runtime, mpsc, oneshot, watch};
+use holdfast_runtime::{Runtime, mpsc, oneshot, watch};
 
 /// The most requests that wait for the task.
 const WAITING_MAX: usize = 4;

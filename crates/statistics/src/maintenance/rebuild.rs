@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use holdfast_reports::Day;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
 
 use super::walk::{Days, Purpose, WalkProgress};

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_runtime::Runtime;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -19,7 +20,6 @@ use super::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
-use crate::runtime::Runtime;
 
 /// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
 pub const REVOCATIONS: Bytes = Bytes::from_static(b"revocations");

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_encryption::rows::{MARKER, RowCipher};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::codec::cluster::{Cluster, KEY};
 use holdfast_store::store::rows::{FenceKey, Table, fences};
 use scylla::client::session::Session;

@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::StreamExt as _;
-use futures_util::stream;
-use holdfast_store::runtime::Runtime;
+use futures_util::{StreamExt as _, stream};
+use holdfast_runtime::Runtime;
 use scylla::client::session::Session;
 use scylla::cluster::Node;
 use scylla::errors::{DbError, ExecutionError, RequestAttemptError};

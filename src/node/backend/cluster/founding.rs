@@ -19,9 +19,9 @@ use anyhow::{Context as _, bail};
 use holdfast_base::limits;
 use holdfast_cluster::transport::Peer;
 use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
+use holdfast_runtime::Runtime;
 use holdfast_shard::generation::{self, GenerationError};
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster_node};
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::codec::cluster::Cluster as Row;
 use holdfast_store::store::rows::Rows;
 

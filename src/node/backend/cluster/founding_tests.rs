@@ -8,8 +8,8 @@ use bytes::Bytes;
 use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
 use holdfast_outbound::decisions::Location;
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Slice, Swap, Table, WriteError,
     WriteRejection,

@@ -9,7 +9,7 @@ use std::time::Duration;
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Command, Map};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 
 /// Raises the storage level in the ownership map.
 pub(super) struct Levels {

@@ -29,13 +29,13 @@ use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Por
 use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
 use holdfast_config::center;
 use holdfast_outbound::outbound::Outbound;
+use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use secrecy::ExposeSecret as _;
 

@@ -16,11 +16,11 @@ use holdfast_cluster::link::{
     CallRejection, Handler, LinkState, Links, NotSent, PeerId, Push, Subscription, TunnelHandler,
 };
 use holdfast_indexer::IndexPeers;
+use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard::router::PeerServer;
 use holdfast_shard::router::edge::EdgeFeed;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
-use holdfast_store::runtime::{Runtime, mpsc};
 
 use crate::node::backend::pods::Edges;
 use crate::node::listeners::tunnel;

@@ -11,8 +11,8 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::Reason;
 use holdfast_cluster::link::{CallError, Links};
 use holdfast_cluster::ownership::{Incarnation, Map, Node, State};
+use holdfast_runtime::Runtime;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 
 use super::peers::PING;
 

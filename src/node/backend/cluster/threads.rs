@@ -4,7 +4,7 @@
 use std::io;
 use std::sync::Arc;
 
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use tokio::runtime::{Builder, Handle, Runtime as Threads};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;

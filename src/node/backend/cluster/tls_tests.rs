@@ -7,7 +7,7 @@ use std::path::Path;
 use holdfast_cluster::link::{ConnectionKind, DialError, HelloError, LinkState, Peer, TlsFault};
 use holdfast_cluster::ownership::{Command, Nonce};
 use holdfast_cluster::transport;
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use tempfile::TempDir;
 
 use super::*;

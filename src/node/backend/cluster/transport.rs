@@ -10,7 +10,7 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{self, Addressee, Dialer, PeerId, PipeHandler, PipeLane};
 use holdfast_cluster::ownership::NodeName;
 use holdfast_cluster::transport::{Broken, Lane, Peer, Pipe, Transport, Unreachable};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use parking_lot::RwLock;
 
 use super::threads::RaftThread;

@@ -10,9 +10,9 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::{Detector, Reason as Suspected, Verdicts};
 use holdfast_cluster::link::{Identity, LinkState, Links, Peer, PeerId};
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
+use holdfast_runtime::Runtime;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
 
 use super::levels::Levels;

@@ -10,8 +10,8 @@ use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use holdfast_base::limits;
 use holdfast_cluster::link::{Addressee, Calls, ConnectionKind, Dialer, Links, Peer};
+use holdfast_runtime::{Runtime, watch};
 use holdfast_shard::router::edge::EdgeView;
-use holdfast_store::runtime::{Runtime, watch};
 use parking_lot::Mutex;
 
 use super::super::super::lifecycle::Lifecycle;

@@ -12,11 +12,11 @@ use anyhow::Context as _;
 use holdfast_api::ApiState;
 use holdfast_api::auth::token::Signer;
 use holdfast_cluster::link::{Dialer, Identity, LinkCounters, Links};
+use holdfast_runtime::Runtime;
 use holdfast_shard::router::edge::EdgeView;
 use holdfast_shard::start_edge;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use secrecy::ExposeSecret as _;
 
 use self::listening::Subscriptions;

@@ -10,17 +10,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+pub(super) use edges::Edges;
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Incarnation, Map, NodeName, State};
+use holdfast_runtime::Runtime;
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
 use serde_json::json;
 
 use crate::node::config::Settings;
-
-pub(super) use edges::Edges;
 
 /// The mount point of the service account's credentials.
 const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
@@ -308,7 +307,7 @@ mod tests {
         let listener =
             crate::node::listeners::Listener::bind("ops", &router).expect("the port should be free");
         let url = listener.url();
-        let runtime = holdfast_store::runtime::SystemRuntime::start();
+        let runtime = holdfast_runtime::SystemRuntime::start();
         let app = crate::node::listeners::App::Http(axum::Router::new().fallback(|| async { "{}" }));
         runtime.spawn(Box::pin(listener.serve(app, runtime.clone(), Default::default())));
         (url, made.cert.pem())

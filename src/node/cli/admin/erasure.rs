@@ -9,7 +9,7 @@ use clap::Subcommand;
 use holdfast_privacy::api::{Erasure, ErasureStatus, PrivacyRecord, PrivacyRecords, Replayed};
 use holdfast_privacy::certificate::{self, VerifyError};
 use holdfast_privacy::{Restored, export_file};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::routing::progress;

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::Args;
+use holdfast_runtime::SystemRuntime;
 use holdfast_spreadsheet::{BYTES_MAX, SheetError};
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_text::normalize::line;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};

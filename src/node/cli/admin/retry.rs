@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use reqwest::StatusCode;
 
 use crate::node::cli::remote::ErrorResponse;

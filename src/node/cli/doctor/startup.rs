@@ -3,8 +3,8 @@
 
 use std::time::Duration;
 
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::embedded::ReadOnlyStore;
 

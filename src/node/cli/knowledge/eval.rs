@@ -19,7 +19,7 @@ use holdfast_outbound::outbound::knowledge::assist::ModelMasks;
 use holdfast_outbound::outbound::knowledge::embeddings::{BATCH, Embedder};
 use holdfast_outbound::outbound::knowledge::search::{Library, Search, generate};
 use holdfast_outbound::outbound::model::Feature;
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use serde::Serialize;
 
 use super::{LINES, add, export, print_problems, read, wrong};

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_store::runtime::{Runtime, SystemRuntime, system_clock};
+use holdfast_runtime::{Runtime, SystemRuntime, system_clock};
 
 /// The shift in milliseconds.
 static AHEAD_MS: AtomicI64 = AtomicI64::new(0);

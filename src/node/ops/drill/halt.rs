@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use holdfast_base::limits::DRILL_SOON_MS;
-use holdfast_store::runtime::{Runtime, oneshot};
+use holdfast_runtime::{Runtime, oneshot};
 use nix::errno::Errno;
 use nix::sys::ptrace;
 use nix::unistd::Pid;

@@ -1,6 +1,6 @@
 //! Tests the drill lock, and the faults of the store and the clock.
 
-use holdfast_store::runtime::{SystemRuntime, system_clock};
+use holdfast_runtime::{SystemRuntime, system_clock};
 use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows, WriteError, WriteRejection};
 
 use super::store::{FaultyStore, StoreFault, end, trouble};

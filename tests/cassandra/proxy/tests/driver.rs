@@ -39,7 +39,7 @@ impl Fixture {
         let select = session.prepare(format!("SELECT v FROM hf_proxy.{table} WHERE k = ?")).await;
         let insert = insert.expect("a valid statement");
         let select = select.expect("a valid statement");
-        let salt = holdfast_store::runtime::SystemRuntime::start().random();
+        let salt = holdfast_runtime::SystemRuntime::start().random();
         Some(Self { proxy, session, insert, select, salt })
     }
 

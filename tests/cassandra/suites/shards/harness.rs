@@ -14,12 +14,12 @@ use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
 use holdfast_domain::session::event::{Actor, EventKind, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::generation::GenerationError;
 use holdfast_shard::{LocalSettings, Shards, StartError};
 use holdfast_shard_api::api::outbound::NoOutbound;
 use holdfast_shard_api::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
-use holdfast_store::runtime::{Runtime, SystemRuntime};
 use holdfast_store::store::codec::cluster::{Cluster, KEY};
 use holdfast_store::store::rows::{Rows, Table};
 

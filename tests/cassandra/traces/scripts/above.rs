@@ -16,9 +16,9 @@ use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentI
 use holdfast_domain::agent::{AgentDay, DevicePresence};
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::input::Act;
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::api::RequestError;
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::record::{self, Parts};
 use holdfast_store::store::rows::{Mutation, Rows, Table};

@@ -1,6 +1,6 @@
 //! What the backlog of the reports costs.
 
-use holdfast_store::runtime::Runtime as _;
+use holdfast_runtime::Runtime as _;
 use holdfast_store::store::rows::Table;
 use serde_json::{Value, json};
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use holdfast_config::center::SignIn;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::health::{Stage, TestFailure};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use jsonwebtoken::jwk::{Jwk, JwkSet, PublicKeyUse};
 use parking_lot::Mutex;
 use serde::Deserialize;

@@ -12,10 +12,10 @@ use holdfast_outbound::json::time::Moment;
 use holdfast_reports::local::{Period, Zone};
 use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Basis, Dimension, Measure, Quarter, Vector};
+use holdfast_runtime::watch;
 use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
-use holdfast_store::runtime::watch;
 use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 

@@ -13,8 +13,8 @@ use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_runtime::mpsc;
 use holdfast_shard_api::api::{BoxFuture, Principal};
-use holdfast_store::runtime::mpsc;
 
 use super::FileLimits;
 use super::upload::drain_body;

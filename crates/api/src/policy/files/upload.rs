@@ -21,9 +21,9 @@ use holdfast_outbound::files::scanner::{Scan, ScannerAway, Verdict};
 use holdfast_outbound::files::slots::Slot;
 use holdfast_outbound::files::{Files, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_store::metrics;
-use holdfast_store::runtime::oneshot;
 
 use super::masking::MaskingBuffer;
 use super::{Admission, contents, store};

@@ -8,8 +8,8 @@ use bytes::Bytes;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_indexer::{Found, Indexer, Search, SearchError, Status};
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_store::runtime::Runtime;
 use serde::{Deserialize, Serialize};
 
 use crate::http::limiter::{Limiter, Turn};

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_domain::session::event::TargetKind;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use parking_lot::Mutex;
 pub use probe::{Stage, TestFailure};
 use serde::{Deserialize, Serialize};

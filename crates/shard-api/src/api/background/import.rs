@@ -5,7 +5,7 @@ use bytes::Bytes;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::session::Head;
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 use holdfast_store::store::codec::encode_head;
 use holdfast_store::store::journal::record::Parts;
 use holdfast_store::store::rows::Mutation;

@@ -13,7 +13,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{ReadError, Rows, Table};
 use holdfast_store::store::status::StatusCell;

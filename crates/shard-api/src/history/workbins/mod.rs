@@ -15,7 +15,7 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time, WorkbinEntry};
 use holdfast_domain::session::{FollowUp, Head, Rejection};
-use holdfast_store::runtime::Runtime;
+use holdfast_runtime::Runtime;
 use holdfast_store::store::contacts::ContactReader;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows};
 use parking_lot::Mutex;

@@ -6,7 +6,7 @@ use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::session::event::ReservationCommand;
 use holdfast_domain::session::input::{FromAgent, ReservationReply};
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

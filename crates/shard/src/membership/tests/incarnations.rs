@@ -45,7 +45,7 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
 
 /// Polls the takeover log for a matching entry.
 async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
-    let runtime = holdfast_store::runtime::SystemRuntime::start();
+    let runtime = holdfast_runtime::SystemRuntime::start();
     let polling = async {
         loop {
             if let Some(entry) = node.takeover_log.entries().into_iter().find(&is_so) {

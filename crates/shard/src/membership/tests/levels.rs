@@ -2,8 +2,8 @@
 //! such a node cannot join.
 
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::config::levels::{Levels, TooEarly};
-use holdfast_store::runtime::SystemRuntime;
 
 use super::fixtures::LocalLog;
 

@@ -13,10 +13,10 @@ use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use holdfast_base::limits;
 use holdfast_config::center::{Asynchronous, Center, FeatureKeys, Service};
+use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
-use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::status::StatusCell;
 use parking_lot::Mutex;
 

@@ -12,11 +12,11 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest, FromAgent};
 use holdfast_domain::session::rejection::Rejection;
+use holdfast_runtime::mpsc;
 use holdfast_shard_api::api::nodes::{Method, Peers as _};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
 use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
-use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
 
 use super::super::harness::{accepted, create_act, customer, session, staff};

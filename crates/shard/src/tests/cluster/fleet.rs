@@ -6,22 +6,22 @@
 use std::collections::BTreeMap;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::level::NEWEST;
-use holdfast_ownership::View;
 use holdfast_ownership::{
-    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, State, apply,
+    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, State, View, apply,
 };
+use holdfast_runtime::{Runtime, SystemRuntime, mpsc, watch};
 use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_shard_api::api::{BoxFuture, SessionRouter, StaffRouter};
-use holdfast_store::runtime::{Runtime, SystemRuntime, mpsc, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use parking_lot::Mutex;
 use tokio::task::AbortHandle;

@@ -4,12 +4,13 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicU64, AtomicUsize};
 use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
-use holdfast_store::runtime::{SystemRuntime, watch};
+use holdfast_runtime::{SystemRuntime, watch};
 use holdfast_store::store::rows::embedded::Embedded;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,

@@ -12,11 +12,11 @@ use std::time::Duration;
 
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::event::{DeliveryRecorded, EventKind};
+use holdfast_runtime::watch;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
 use holdfast_shard_api::api::{StaffRouter, place};
-use holdfast_store::runtime::watch;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::rows::embedded::disk::Disk;

@@ -10,9 +10,9 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Phase, Rejection};
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, auditor, center, live};

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::JournalId;
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::api::RecordQuery;
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::rows::embedded::disk::Disk;
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use holdfast_store::store::rows::{

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq};
+use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::import::{
     RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
@@ -12,7 +13,6 @@ use holdfast_shard_api::api::background::import::{
 use holdfast_shard_api::history::reading::{self, Opened};
 use holdfast_shard_api::history::records::{index_names, month};
 use holdfast_shard_api::history::{threads, workbins};
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::codec::decode_head;
 use holdfast_store::store::journal::keys;
 use holdfast_store::store::journal::record::{self, RecordHead, part_key};

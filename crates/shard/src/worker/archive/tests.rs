@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::journal::record::{RecordHead, delete_journal};
 use holdfast_store::store::journal::{Epoch, lists};
 use holdfast_store::store::rows::doubles::FaultyRows;

@@ -142,7 +142,7 @@ async fn read_marked(
 mod tests {
     use std::sync::Arc;
 
-    use holdfast_store::runtime::{Runtime, SystemRuntime, mpsc};
+    use holdfast_runtime::{Runtime, SystemRuntime, mpsc};
     use holdfast_store::store::journal::Epoch;
     use holdfast_store::store::rows::FenceKey;
     use holdfast_store::store::rows::embedded::{Options, open};

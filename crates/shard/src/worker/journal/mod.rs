@@ -17,9 +17,9 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, MessageRedacted, 
 use holdfast_domain::session::input::{Act, ActRequest, FromAgent, ReservationReply};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{OutboundId, Presence, Reader, Session};
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
-use holdfast_store::runtime::oneshot;
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::adopt::Adopted;
 use holdfast_store::store::journal::checkpoint::Checkpoint;

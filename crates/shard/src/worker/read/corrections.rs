@@ -1,8 +1,8 @@
 //! Shows a summary with the address that staff corrected after the conversation had stopped.
 
 use holdfast_domain::session::event::Actor;
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::{RequestError, Summary};
-use holdfast_store::runtime::oneshot;
 
 use super::super::{Completion, Worker};
 

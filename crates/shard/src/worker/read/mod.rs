@@ -17,11 +17,11 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Actor, Event, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Phase, Reader, Rejection, Session};
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::messages::{Query, ToSession};
 use holdfast_shard_api::api::{
     AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError,
 };
-use holdfast_store::runtime::oneshot;
 use holdfast_store::store::rows::ReadError;
 pub(super) use originals::Originals;
 

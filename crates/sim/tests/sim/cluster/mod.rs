@@ -10,11 +10,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_config::center::level::NEWEST;
-use holdfast_store::runtime::Runtime;
+use holdfast_ownership::{Addresses, Command, Join, NodeName, Nonce, Reason};
+use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports, generation, start_cluster_node};
-use holdfast_ownership::{Addresses, Command, Join, NodeName, Nonce, Reason};
 use parking_lot::Mutex;
 
 use self::shop::{Arrival, Shop};

@@ -7,11 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_store::runtime::watch;
-use holdfast_ownership::View;
 use holdfast_ownership::{
-    Answer, Command, Incarnation, Map, NodeName, Rejection, Shard, State as IncarnationState, apply,
+    Answer, Command, Incarnation, Map, NodeName, Rejection, Shard, State as IncarnationState, View, apply,
 };
+use holdfast_runtime::watch;
 use parking_lot::Mutex;
 
 pub use self::seat::LogClient;

@@ -4,11 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_store::runtime::watch;
+use holdfast_ownership::{Answer, Command, View};
+use holdfast_runtime::watch;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
-use holdfast_ownership::View;
-use holdfast_ownership::{Answer, Command};
 
 use super::{Log, Seen};
 use crate::world::Gate;

@@ -7,7 +7,7 @@ mod ways;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 use parking_lot::Mutex;
 
 pub use self::nodes::{Node, Nodes};

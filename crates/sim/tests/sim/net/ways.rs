@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::{self, BoxStream, StreamExt as _};
-use holdfast_store::runtime::{Runtime as _, mpsc};
+use holdfast_runtime::{Runtime as _, mpsc};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 

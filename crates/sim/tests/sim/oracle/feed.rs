@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_store::runtime::Runtime as _;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_runtime::Runtime as _;
 use holdfast_store::store::changes::{ChangeState, FeedCursor, FeedReader, Subject};
 use holdfast_store::store::journal::checkpoint::Checkpoint;
 use holdfast_store::store::journal::keys;
 use holdfast_store::store::journal::record::{RecordHead, part_key};
 use holdfast_store::store::rows::Table;
-use holdfast_base::types::{JournalId, Seq};
 use parking_lot::Mutex;
 
 use super::Oracle;

@@ -7,8 +7,8 @@ use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Phase;
+use holdfast_runtime::mpsc;
 use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
-use holdfast_store::runtime::mpsc;
 
 use super::ClientEnv;
 use crate::net::Node;

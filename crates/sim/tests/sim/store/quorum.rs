@@ -5,8 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_store::runtime::oneshot;
-use holdfast_store::store::rows::{Batch, BoxFuture, Mutation, Page, ReadError, Slice, Swap, Table, WriteError, WriteRejection};
+use holdfast_runtime::oneshot;
+use holdfast_store::store::rows::{
+    Batch, BoxFuture, Mutation, Page, ReadError, Slice, Swap, Table, WriteError, WriteRejection,
+};
 use parking_lot::Mutex;
 
 use super::replica::Part;

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use holdfast_store::runtime::oneshot;
+use holdfast_runtime::oneshot;
 use parking_lot::Mutex;
 
 /// A shared gate, initially open.

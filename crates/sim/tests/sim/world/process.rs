@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use holdfast_store::runtime::{Runtime, TimeOfDay, oneshot, watch};
 use holdfast_base::types::Time;
+use holdfast_runtime::{Runtime, TimeOfDay, oneshot, watch};
 use parking_lot::Mutex;
 
 use super::{Group, Rng, World};

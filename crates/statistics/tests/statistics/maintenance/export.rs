@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::{pending, ready};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize};
 
+use holdfast_runtime::Runtime as _;
+use holdfast_runtime::paused::Clock;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob as _};
 use holdfast_statistics::export::{Location, NightlyExport};
 use holdfast_store::metrics;
-use holdfast_store::runtime::Runtime as _;
-use holdfast_store::runtime::paused::Clock;
 use holdfast_store::store::changes::ChangeState;
 use parking_lot::Mutex;
 

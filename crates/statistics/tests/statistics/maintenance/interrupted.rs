@@ -5,9 +5,9 @@ use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use holdfast_base::types::JournalId;
+use holdfast_runtime::Runtime;
 use holdfast_statistics::progress::{day_revisions, status};
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::changes::ChangeState;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::rows::doubles::{Fault, FaultyRows, Memory};

@@ -9,13 +9,13 @@ use holdfast_base::types::{AgentId, Audience, JournalId, MessageId, PartyId, Seq
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Actor, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_runtime::Runtime;
+use holdfast_runtime::paused::Clock;
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
 use holdfast_statistics::maintenance::MaintenanceTask;
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::runtime::Runtime;
-use holdfast_store::runtime::paused::Clock;
 use holdfast_store::store::journal::lists::K_MAX;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::Table;

@@ -14,6 +14,8 @@ use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_reports::{Day, Quarter};
+use holdfast_runtime::Runtime;
+use holdfast_runtime::paused::Clock;
 use holdfast_sample::{Plan, fill};
 use holdfast_shard::start;
 use holdfast_shard_api::api::background::{
@@ -26,8 +28,6 @@ use holdfast_statistics::maintenance::{
 };
 use holdfast_statistics::progress::status;
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::runtime::Runtime;
-use holdfast_store::runtime::paused::Clock;
 use holdfast_store::store::changes::{Change, ChangeState, Subject};
 use holdfast_store::store::journal::lists::ListClock;
 use holdfast_store::store::journal::{Epoch, keys};

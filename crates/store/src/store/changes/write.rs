@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use holdfast_base::limits;
+use holdfast_runtime::Runtime;
 
 use super::{Change, TIMELY};
-use crate::runtime::Runtime;
 use crate::store::rows::{Batch, Rows};
 
 /// Writes the change once, with the current time. Returns whether the store confirmed the row within

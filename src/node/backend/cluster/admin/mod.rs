@@ -13,11 +13,11 @@ use holdfast_base::limits;
 use holdfast_cluster::link::{Links, Port};
 use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Rejection};
 use holdfast_cluster::{Cluster, MemberError, ProposeError};
+use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_shard::membership::HealthWatch;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{self, Rows, WriteRejection};
 
 use super::figures;

@@ -6,7 +6,7 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::Swap;
 
 use super::{Local, with_store};

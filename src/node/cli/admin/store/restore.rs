@@ -7,11 +7,11 @@ use holdfast_base::types::Time;
 use holdfast_outbound::decisions::{Backlog, Location, StoreLog, forget_receipts};
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
+use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_shard::restore::Reconciler;
 use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_shard_api::config::versions::stored_level;
-use holdfast_store::runtime::SystemRuntime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 

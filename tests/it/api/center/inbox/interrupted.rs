@@ -11,10 +11,10 @@ use holdfast_config::center::StaffRole;
 use holdfast_domain::session::event::{Actor, CompleteAs, Correction, Pull};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
+use holdfast_runtime::Runtime;
+use holdfast_runtime::paused::Clock;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_store::runtime::Runtime;
-use holdfast_store::runtime::paused::Clock;
 use holdfast_store::store::rows::doubles::{Fault, FaultyRows, Memory};
 use serde_json::{Value, json};
 

@@ -6,8 +6,8 @@ use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_store::runtime::Runtime;
-use holdfast_store::runtime::paused::Clock;
+use holdfast_runtime::Runtime;
+use holdfast_runtime::paused::Clock;
 use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::rows::doubles::Memory;
 

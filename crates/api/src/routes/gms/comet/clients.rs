@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use holdfast_base::types::SessionId;
-use holdfast_store::runtime::{Runtime, watch};
+use holdfast_runtime::{Runtime, watch};
 use parking_lot::Mutex;
 use tokio::sync::SemaphorePermit;
 use tokio_util::sync::CancellationToken;
@@ -378,7 +378,7 @@ impl Client {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::runtime::SystemRuntime;
+    use holdfast_runtime::SystemRuntime;
 
     use super::*;
 

@@ -11,7 +11,7 @@ use axum::extract::ws::{Message, WebSocket};
 use futures_util::StreamExt as _;
 use holdfast_base::limits::{POLL_SECONDS, SILENT_AFTER};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 
 use super::clients::Client;
 use super::protocol::{self, Caller, Poll, Reply};

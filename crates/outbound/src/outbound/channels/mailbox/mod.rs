@@ -56,9 +56,9 @@ use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::email::CONTENT_BYTES;
 use holdfast_domain::session::event::CHANNEL_TEXT_BYTES;
 use holdfast_mail::{Dmarc, Headers, TrustedServer};
+use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_store::runtime::oneshot;
 use tokio::sync::RwLock;
 
 pub(super) use self::download::Downloads;

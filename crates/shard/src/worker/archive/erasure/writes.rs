@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::JournalId;
-use holdfast_store::runtime::watch;
+use holdfast_runtime::watch;
 
 /// The number of unfinished background writers, by journal.
 #[derive(Clone, Default)]

@@ -6,7 +6,7 @@ use anyhow::{Context as _, ensure};
 use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use holdfast_encryption::rows::RowCipher;
-use holdfast_store::runtime::SystemRuntime;
+use holdfast_runtime::SystemRuntime;
 use holdfast_store::store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
 use holdfast_store::store::rows::{Rows, Table};
 use scylla::client::session::Session;

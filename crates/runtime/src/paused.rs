@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 
-use super::Runtime;
+use crate::Runtime;
 
 type BoxFuture<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
 

@@ -9,11 +9,10 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use parking_lot::Mutex;
-pub use tokio::sync::{mpsc, oneshot, watch};
-
 use holdfast_base::limits;
 use holdfast_base::types::Time;
+use parking_lot::Mutex;
+pub use tokio::sync::{mpsc, oneshot, watch};
 
 /// The exit code after an unrecoverable internal failure.
 pub const EXIT_GAVE_UP: i32 = 71;
