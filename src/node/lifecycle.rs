@@ -4,7 +4,6 @@ use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};
 
-use holdfast_store::metrics;
 use parking_lot::Mutex;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio_util::sync::CancellationToken;
@@ -71,7 +70,7 @@ impl Lifecycle {
     /// Advances to `phase`. An earlier phase is ignored.
     pub fn enter(&self, phase: Phase) {
         self.0.phase.fetch_max(phase as u8, Ordering::AcqRel);
-        metrics::process().ready.set(i64::from(self.phase() == Phase::Ready));
+        holdfast_metrics::process().ready.set(i64::from(self.phase() == Phase::Ready));
         tracing::info!(phase = %self.phase(), "lifecycle phase changed");
     }
 }

@@ -25,7 +25,7 @@ async fn documented_metrics_are_exported_and_updated() {
     customer.send("m1", "xyzzy-secret-text").await.good();
     let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
 
-    for metric in holdfast_store::metrics::table::ALL.iter().filter(|metric| metric.labels.is_empty()) {
+    for metric in holdfast_metrics::table::ALL.iter().filter(|metric| metric.labels.is_empty()) {
         assert!(text.contains(&format!("# HELP {} ", metric.name)), "{} is missing", metric.name);
     }
     assert!(value(&text, "holdfast_sends_acknowledged_total") >= 1.0, "{text}");

@@ -24,7 +24,7 @@ const NARROW: [(&str, &str); 8] = [
     ("crates/text/src/", "text"),
     ("crates/text/src/masking/", "masking"),
     ("crates/domain/src/contact/", "contact codec types text center"),
-    ("crates/store/src/metrics/", "metrics"),
+    ("crates/metrics/src/", "metrics"),
     // The stores and the protocol's rules know nothing of conversations.
     ("crates/store/src/store/rows/", "store types limits"),
     ("crates/store/src/store/journal/", "store types limits"),

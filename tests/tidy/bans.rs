@@ -47,7 +47,7 @@ const OWNED: [(&str, &[&str]); 7] = [
             "crates/api/src/routes/gms/upstream",
         ],
     ),
-    ("prometheus::", &["crates/store/src/metrics/"]),
+    ("prometheus::", &["crates/metrics/src/"]),
     ("figment::", &["src/node/config/"]),
 ];
 

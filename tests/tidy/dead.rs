@@ -52,7 +52,7 @@ fn check(tree: &Tree) -> Vec<String> {
 fn uncounted(tree: &Tree) -> Vec<String> {
     let sources = tree.ending(".rs").filter(|file| !file.is_test());
     let (metrics, others): (Vec<_>, Vec<_>) =
-        sources.partition(|file| file.path.starts_with("crates/store/src/metrics/"));
+        sources.partition(|file| file.path.starts_with("crates/metrics/src/"));
     let handles = metrics.iter().flat_map(|file| file.code().map(|(_, line)| line.trim()));
     let handles = handles.filter_map(|line| line.strip_prefix("pub ")?.strip_suffix(',')?.split_once(": "));
     let handles = handles
@@ -60,13 +60,13 @@ fn uncounted(tree: &Tree) -> Vec<String> {
     let used = |name: &str| others.iter().any(|file| file.text.contains(&format!(".{name}")));
     handles
         .filter(|(name, _)| !used(name))
-        .map(|(name, _)| format!("crates/store/src/metrics: nothing updates {name}"))
+        .map(|(name, _)| format!("crates/metrics/src: nothing updates {name}"))
         .collect()
 }
 
 #[test]
 fn every_metric_is_updated_somewhere() {
-    expect_none(&Tree::repository().unmatched(["crates/store/src/metrics/"]));
+    expect_none(&Tree::repository().unmatched(["crates/metrics/src/"]));
     expect_none(&uncounted(Tree::repository()));
 }
 
@@ -74,10 +74,10 @@ fn every_metric_is_updated_somewhere() {
 fn a_metric_that_nothing_updates_is_found() {
     let held = "pub struct Shard {\n    /// One.\n    pub looks: IntCounter,\n    pub depth: IntGauge,\n}\n";
     let tree = Tree::of(&[
-        ("crates/store/src/metrics/held.rs", held),
+        ("crates/metrics/src/held.rs", held),
         ("src/shard/a.rs", "metrics::shard().looks.inc();\n"),
     ]);
-    assert_eq!(uncounted(&tree), ["crates/store/src/metrics: nothing updates depth"]);
+    assert_eq!(uncounted(&tree), ["crates/metrics/src: nothing updates depth"]);
 }
 
 #[test]

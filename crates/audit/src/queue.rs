@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, HashSet, VecDeque};
 
 use holdfast_base::types::Time;
-use holdfast_store::metrics;
 
 use crate::{Entry, Outcome};
 
@@ -43,7 +42,7 @@ impl Queue {
 
     fn lose(&mut self, entry: &Entry) {
         self.lost += entry.count;
-        metrics::privacy().audit_dropped.inc_by(entry.count);
+        holdfast_metrics::privacy().audit_dropped.inc_by(entry.count);
     }
 
     /// Queues an entry, unless the same actor, action, object and outcome occurred earlier in this hour.

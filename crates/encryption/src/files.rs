@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use bytes::{Buf as _, Bytes, BytesMut};
 use holdfast_base::types::SessionId;
-use holdfast_store::metrics;
 
 use crate::cipher::{DeterministicCipher, TAG_BYTES};
 use crate::keys::Key;
@@ -126,7 +125,7 @@ impl Decryptor {
         let mut out = Vec::new();
         while !self.wanted.is_empty() && self.chunks.pending.len() >= min_bytes {
             if self.next_chunk(&mut out).is_none() {
-                metrics::restore().decryption_failures.inc();
+                holdfast_metrics::restore().decryption_failures.inc();
                 return Err(DamagedChunk(self.chunks.number));
             }
         }

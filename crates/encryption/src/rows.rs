@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
@@ -50,7 +49,7 @@ impl RowCipher {
         }
         let plain = stored.strip_prefix(&[MARKER]).and_then(|rest| self.0.decrypt(&context(key), rest));
         plain.map(Bytes::from).ok_or_else(|| {
-            metrics::restore().decryption_failures.inc();
+            holdfast_metrics::restore().decryption_failures.inc();
             ReadError::damaged(key.0, key.1, key.2)
         })
     }

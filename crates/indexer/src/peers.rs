@@ -10,7 +10,6 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use holdfast_search::{Index, IndexError, Manifest, Opened, Replica, Writer, has_index, read_chunk};
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_store::metrics;
 use serde::{Deserialize, Serialize};
 
 use crate::document::FORMAT;
@@ -115,7 +114,7 @@ impl Context {
         for peer in &sources {
             drop(index);
             self.close().await;
-            metrics::reports().search_rebuilding.set(1);
+            holdfast_metrics::reports().search_rebuilding.set(1);
             tracing::info!(%peer, "copying a peer's search index");
             if let Err(error) = self.copy(peer).await {
                 tracing::warn!(%peer, %error, "cannot copy a peer's search index");

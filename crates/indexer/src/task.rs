@@ -9,7 +9,6 @@ use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, SteadyClock, watch};
 use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::api::background::JournalSource;
-use holdfast_store::metrics;
 use holdfast_store::store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::store::rows::ReadError;
 
@@ -92,7 +91,7 @@ pub async fn run(
         () = context.maintain() => {}
         () = context.report_lag() => {}
     }
-    metrics::reports().search_behind.set(0);
+    holdfast_metrics::reports().search_behind.set(0);
     context.close().await;
 }
 
@@ -127,14 +126,14 @@ impl Context {
     async fn report_lag(&self) {
         loop {
             let seconds = self.runtime.now().since(Time(self.as_of.load(Ordering::Relaxed))) / 1_000;
-            metrics::reports().search_behind.set(i64::try_from(seconds).unwrap_or(i64::MAX));
+            holdfast_metrics::reports().search_behind.set(i64::try_from(seconds).unwrap_or(i64::MAX));
             self.runtime.sleep(METRIC_PAUSE).await;
         }
     }
 
     pub(crate) async fn close(&self) {
-        metrics::reports().search_rebuilding.set(0);
-        metrics::reports().search_free.set(0);
+        holdfast_metrics::reports().search_rebuilding.set(0);
+        holdfast_metrics::reports().search_free.set(0);
         let published = self.shared.published.lock().take();
         let closed = self.applier.with_slot(move |slot| {
             drop((published, slot.take()));
@@ -299,7 +298,7 @@ impl<'a> Task<'a> {
         });
         let free = free.await?;
         let usable = free.checked_sub(self.context.options.reserve.saturating_mul(2));
-        metrics::reports().search_free.set(i64::try_from(usable.unwrap_or(0)).unwrap_or(i64::MAX));
+        holdfast_metrics::reports().search_free.set(i64::try_from(usable.unwrap_or(0)).unwrap_or(i64::MAX));
         if usable.is_none() {
             self.purge_in_reserve(now, free).await?;
             return Err(Failure::Paused("free disk space is below twice store.reserve".to_owned()));
@@ -470,7 +469,7 @@ impl<'a> Task<'a> {
         let complete_from = |walk: &ListWalk| walk.reached().map(|reached| reached.plus(1).min(now).0);
         let conversations_from = complete_from(&self.progress.conversations);
         let items_from = complete_from(&self.progress.items);
-        metrics::reports().search_rebuilding.set(conversations_from.or(items_from).is_some().into());
+        holdfast_metrics::reports().search_rebuilding.set(conversations_from.or(items_from).is_some().into());
         *self.context.shared.published.lock() =
             Some(Published { index: self.index.clone(), conversations_from, items_from });
         self.context.as_of.store(self.as_of.0, Ordering::Relaxed);

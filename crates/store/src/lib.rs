@@ -14,7 +14,6 @@
 //! | What an erasure deletes | `erasure/` |
 //! | Restores and signing keys | `status.rs` |
 
-pub mod metrics;
 pub mod store;
 
 // The derive macros expand to `crate::codec`.

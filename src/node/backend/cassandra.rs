@@ -9,7 +9,6 @@ use holdfast_base::limits;
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::BoxFuture;
 use parking_lot::Mutex;
 use scylla::client::session::Session;
@@ -90,7 +89,7 @@ pub(super) async fn start(
     let check = rejection.check(&settings.store.cassandra.keyspace);
     let store = Cassandra::open(runtime.clone(), options(settings), check);
     let stats = store.stats();
-    metrics::before_scrape(move || figures::cassandra(&stats));
+    holdfast_metrics::before_scrape(move || figures::cassandra(&stats));
     let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.

@@ -7,7 +7,6 @@ use holdfast_base::limits;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::rows::embedded::{self, Embedded, Options};
 
@@ -73,7 +72,7 @@ async fn open(runtime: &Arc<dyn Runtime>, options: Options) -> anyhow::Result<Ar
     let opened = run_blocking(runtime, move || embedded::open(options)).await?;
     let store = opened?;
     let stats = store.stats();
-    metrics::before_scrape(move || figures::embedded(&stats));
+    holdfast_metrics::before_scrape(move || figures::embedded(&stats));
     Ok(store)
 }
 

@@ -5,7 +5,6 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::embedded::Stats;
 
 use crate::cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
@@ -16,7 +15,7 @@ fn signed(value: u64) -> i64 {
 
 /// Copies the embedded store's counters.
 pub(super) fn embedded(stats: &Stats) {
-    let store = metrics::store();
+    let store = holdfast_metrics::store();
     for (counter, total) in [
         (&store.commits, &stats.commits),
         (&store.rows, &stats.rows),
@@ -25,12 +24,15 @@ pub(super) fn embedded(stats: &Stats) {
         (&store.refused_full, &stats.refused_full),
         (&store.refused_busy, &stats.refused_busy),
         (&store.reopened, &stats.reopened),
-        (metrics::store_reads(), &stats.reads),
+        (holdfast_metrics::store_reads(), &stats.reads),
     ] {
-        metrics::Store::catch_up(counter, total.load(Relaxed));
+        holdfast_metrics::Store::catch_up(counter, total.load(Relaxed));
     }
-    metrics::Store::catch_up_micros(&store.commit_seconds, stats.commit_micros.load(Relaxed));
-    metrics::Store::catch_up_micros(&store.checkpoint_seconds, stats.checkpoint_micros.load(Relaxed));
+    holdfast_metrics::Store::catch_up_micros(&store.commit_seconds, stats.commit_micros.load(Relaxed));
+    holdfast_metrics::Store::catch_up_micros(
+        &store.checkpoint_seconds,
+        stats.checkpoint_micros.load(Relaxed),
+    );
     store.queue_depth.set(signed(stats.queue_depth.load(Relaxed)));
     store.free_bytes.set(signed(stats.free_bytes.load(Relaxed)));
     store.full.set(i64::from(stats.full.load(Relaxed)));
@@ -38,7 +40,7 @@ pub(super) fn embedded(stats: &Stats) {
 
 /// Copies the number of follow-ups of each unit, and triggers a recount for the next scrape.
 pub(super) fn follow_ups(router: &dyn StaffRouter) {
-    let gauge = &metrics::shard().follow_ups;
+    let gauge = &holdfast_metrics::shard().follow_ups;
     let center = router.center();
     gauge.reset();
     if !router.runs_housekeeping() {
@@ -53,7 +55,7 @@ pub(super) fn follow_ups(router: &dyn StaffRouter) {
 
 /// Copies the Cassandra adapter's counters.
 pub(super) fn cassandra(stats: &OfCassandra) {
-    let to = metrics::cassandra();
+    let to = holdfast_metrics::cassandra();
     for kind in Kind::ALL {
         requests(kind.name(), stats.of(kind));
     }
@@ -72,7 +74,7 @@ pub(super) fn cassandra(stats: &OfCassandra) {
         (&to.connect_failures, &stats.connect_failures),
         (&to.circuit_opened, &stats.circuit_opened),
     ] {
-        metrics::catch_up(counter, total.load(Relaxed));
+        holdfast_metrics::catch_up(counter, total.load(Relaxed));
     }
     to.queued.set(stats.queued.load(Relaxed));
     to.held_bytes.set(stats.held_bytes.load(Relaxed));
@@ -83,7 +85,7 @@ pub(super) fn cassandra(stats: &OfCassandra) {
 
 /// Copies the counters of one request kind. Each successful request is in exactly one latency bucket.
 fn requests(kind: &'static str, requests: &Requests) {
-    let to = metrics::cassandra();
+    let to = holdfast_metrics::cassandra();
     let read = |counts: &[AtomicU64]| counts.iter().map(|count| count.load(Relaxed)).collect::<Vec<u64>>();
     let buckets = read(&requests.buckets);
     to.requests(kind, "ok", buckets.iter().sum());
@@ -97,7 +99,7 @@ fn requests(kind: &'static str, requests: &Requests) {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::metrics::table::SECONDS;
+    use holdfast_metrics::table::SECONDS;
 
     use crate::cassandra::stats::LATENCY_BUCKETS_MICROS;
 

@@ -42,7 +42,6 @@ use holdfast_runtime::Runtime;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
-use holdfast_store::metrics;
 use holdfast_store::store::rows::{BoxFuture, Rows};
 
 use super::assembly::{Build, BuiltBackend, Peering, Within};
@@ -141,7 +140,9 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let scraped = Arc::downgrade(&router);
-    metrics::before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
+    holdfast_metrics::before_scrape(move || {
+        scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it))
+    });
     export::start(settings, &*router)?;
     let shared =
         holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), client_rules, files);

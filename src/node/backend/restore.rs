@@ -29,7 +29,6 @@ use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, Principal, RequestError, StaffRouter};
-use holdfast_store::metrics;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
 use rustix::fs::Access;
@@ -190,7 +189,7 @@ pub(super) async fn finish(
     lifecycle: &Lifecycle,
 ) {
     let scraped = status.clone();
-    metrics::before_scrape(move || copy_metrics(&scraped.get()));
+    holdfast_metrics::before_scrape(move || copy_metrics(&scraped.get()));
     while status.get().phase == Phase::Replaying {
         lifecycle.wait_for(Some("replaying the decision log after a restore".into()));
         runtime.sleep(POLL).await;
@@ -203,10 +202,10 @@ pub(super) async fn finish(
 }
 
 fn copy_metrics(status: &StoreStatus) {
-    metrics::restore().restore_held.set(status.is_held().into());
+    holdfast_metrics::restore().restore_held.set(status.is_held().into());
     for (task, at) in [("backup", status.backed_up_at), ("repair", status.repaired_at)] {
         let seconds = at.unwrap_or_default().0 / 1_000;
-        metrics::restore().maintained_at.with_label_values(&[task]).set(seconds.cast_signed());
+        holdfast_metrics::restore().maintained_at.with_label_values(&[task]).set(seconds.cast_signed());
     }
 }
 

@@ -8,7 +8,6 @@ use std::time::Duration;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation::{self, Change};
-use holdfast_store::metrics;
 use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 
@@ -44,7 +43,7 @@ impl LastFindings {
 /// Logs new findings, and updates their metric.
 pub(super) fn log_findings(last_findings: &LastFindings, findings: &[Finding]) {
     for finding in findings {
-        metrics::cassandra().assumption(finding.code, finding.severity.metric_value());
+        holdfast_metrics::cassandra().assumption(finding.code, finding.severity.metric_value());
     }
     for finding in last_findings.news(findings) {
         let code = finding.code;

@@ -13,7 +13,6 @@ use holdfast_base::limits;
 use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
 use holdfast_encryption::rows::{Encrypted, MARKER, RowCipher};
 use holdfast_runtime::Runtime;
-use holdfast_store::metrics;
 use holdfast_store::store::codec::cluster::{self, Cluster};
 use holdfast_store::store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
 
@@ -81,7 +80,7 @@ pub(super) async fn open_for_node(
         let error = match open_or_create(&settings.encryption, &store).await {
             Ok(opened) => {
                 let copies = opened.keys.as_ref().map_or(0, |keys| keys.row.copies.len());
-                metrics::restore().encryption_keys.set(i64::try_from(copies).unwrap_or(i64::MAX));
+                holdfast_metrics::restore().encryption_keys.set(i64::try_from(copies).unwrap_or(i64::MAX));
                 if let Some(keys) = &opened.keys {
                     let settings = settings.encryption.clone();
                     let store = Arc::downgrade(&store);

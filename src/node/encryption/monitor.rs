@@ -7,7 +7,6 @@ use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_encryption::keys::ROW_KEY;
 use holdfast_runtime::{Runtime, oneshot};
-use holdfast_store::metrics;
 use holdfast_store::store::rows::Rows;
 
 use super::{slice, unlock, value};
@@ -55,7 +54,7 @@ fn check(settings: &Encryption, key_row: Bytes) -> Result<(), String> {
 
 /// Sets the metric, and logs changes.
 fn report(previous: &mut Option<String>, failure: Option<String>) {
-    metrics::restore().encryption_key_failing.set(i64::from(failure.is_some()));
+    holdfast_metrics::restore().encryption_key_failing.set(i64::from(failure.is_some()));
     if failure == *previous {
         return;
     }

@@ -16,7 +16,6 @@ use axum::response::Response;
 use holdfast_api::http::unread::{self, Account};
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
-use holdfast_store::metrics;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper_util::rt::TokioIo;
@@ -45,7 +44,7 @@ pub struct ConnectionSlot {
 
 impl ConnectionSlot {
     pub(super) fn new(name: &'static str, slot: OwnedSemaphorePermit) -> Self {
-        metrics::listeners().open.with_label_values(&[name]).inc();
+        holdfast_metrics::listeners().open.with_label_values(&[name]).inc();
         Self { name: Some(name), slot }
     }
 
@@ -58,7 +57,7 @@ impl ConnectionSlot {
 impl Drop for ConnectionSlot {
     fn drop(&mut self) {
         if let Some(name) = self.name {
-            metrics::listeners().open.with_label_values(&[name]).dec();
+            holdfast_metrics::listeners().open.with_label_values(&[name]).dec();
         }
     }
 }
@@ -110,7 +109,7 @@ impl Connection {
             response::limit_unsent(&self.stream);
         }
         let Some(io) = self.open(&runtime).await else {
-            metrics::listeners().tls_failures.with_label_values(&[name]).inc();
+            holdfast_metrics::listeners().tls_failures.with_label_values(&[name]).inc();
             return;
         };
         match app {

@@ -22,7 +22,6 @@ use connection::{Connection, ConnectionSlot};
 pub(super) use files::OpenFileLimit;
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
-use holdfast_store::metrics;
 use socket2::{Domain, Protocol, Socket, Type};
 pub use tls::{MutualTls, ReloadableTls, Tls, TlsError};
 use tokio::net::{TcpListener, TcpStream};
@@ -170,7 +169,7 @@ impl Listener {
             Some(slot) if is_full => ConnectionSlot::rejected(slot),
             Some(slot) => ConnectionSlot::new(self.name, slot),
             None => {
-                metrics::shed("connections");
+                holdfast_metrics::shed("connections");
                 // All rejection slots are in use too. Write the error without waiting, and close the
                 // connection. Write nothing on a TLS listener, because a TLS client cannot read plain text.
                 let written =
@@ -189,10 +188,10 @@ impl Listener {
             closing: closing.clone(),
         };
         if is_full {
-            metrics::shed("connections");
+            holdfast_metrics::shed("connections");
             return runtime.spawn(Box::pin(connection.reject(Arc::clone(runtime))));
         }
-        metrics::listeners().accepted.with_label_values(&[self.name]).inc();
+        holdfast_metrics::listeners().accepted.with_label_values(&[self.name]).inc();
         runtime.spawn(Box::pin(connection.run(app.clone(), Arc::clone(runtime))));
     }
 }

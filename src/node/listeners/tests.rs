@@ -131,7 +131,7 @@ async fn a_reload_activates_a_valid_certificate_and_rejects_an_invalid_one() {
     let (address, closing, end) = serve(listener);
     assert!(trusts(address, &first).await);
     assert!(!tls.reload().expect("the reload must succeed"));
-    let scraped = String::from_utf8(holdfast_store::metrics::scrape()).expect("text");
+    let scraped = String::from_utf8(holdfast_metrics::scrape()).expect("text");
     // The test certificate has rcgen's default expiry, in January 4096.
     let ends = "holdfast_certificate_ends_timestamp_seconds{listener=\"staff\"} 67090118400";
     assert!(scraped.contains(ends), "{scraped}");

@@ -35,7 +35,6 @@ use holdfast_outbound::files::Files;
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::metrics;
 pub use problem::Problem;
 use tower::ServiceExt as _;
 use utoipa::PartialSchema as _;
@@ -120,9 +119,9 @@ impl Ops {
     /// Enables the admin routes.
     pub fn open(&self, inside: AdminBackend) {
         let router = Arc::clone(&inside.router);
-        metrics::before_scrape(move || {
+        holdfast_metrics::before_scrape(move || {
             let version = i64::try_from(router.center().version).unwrap_or(i64::MAX);
-            metrics::process().config_version.set(version);
+            holdfast_metrics::process().config_version.set(version);
         });
         let _ = self.inside.set(inside);
     }
@@ -200,7 +199,7 @@ pub fn openapi() -> String {
 }
 
 async fn metrics_page() -> ([(&'static str, &'static str); 1], Vec<u8>) {
-    ([("content-type", "text/plain; version=0.0.4; charset=utf-8")], metrics::scrape())
+    ([("content-type", "text/plain; version=0.0.4; charset=utf-8")], holdfast_metrics::scrape())
 }
 
 /// Counts each request by its outcome, and copies the request's id to the response.
@@ -219,6 +218,6 @@ async fn count(State(ops): State<Ops>, request: Request, next: Next) -> Response
         _ => "refused",
     };
     let nanos = ops.runtime.monotonic().saturating_sub(began);
-    metrics::edge("ops", outcome, std::time::Duration::from_nanos(nanos).as_secs_f64());
+    holdfast_metrics::edge("ops", outcome, std::time::Duration::from_nanos(nanos).as_secs_f64());
     response
 }

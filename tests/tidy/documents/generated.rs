@@ -21,7 +21,7 @@ pub fn current(path: &str, page: &str) {
 
 #[test]
 fn metrics_are_documented() {
-    current("docs/reference/metrics.md", &holdfast_store::metrics::page());
+    current("docs/reference/metrics.md", &holdfast_metrics::page());
 }
 
 #[test]

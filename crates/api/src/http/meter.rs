@@ -8,7 +8,7 @@ use holdfast_runtime::Runtime;
 
 /// Records the duration and outcome of a request.
 pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
-    holdfast_store::metrics::edge(surface, outcome, seconds);
+    holdfast_metrics::edge(surface, outcome, seconds);
 }
 
 /// Measures the latency of a client's write, and records the measurement when this value is dropped. A write
@@ -48,8 +48,7 @@ impl Sent {
 impl Drop for Sent {
     fn drop(&mut self) {
         let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(self.began));
-        let record =
-            if self.is_canary { holdfast_store::metrics::drill_sent } else { holdfast_store::metrics::sent };
+        let record = if self.is_canary { holdfast_metrics::drill_sent } else { holdfast_metrics::sent };
         record(self.outcome, took.as_secs_f64());
     }
 }
@@ -62,12 +61,12 @@ impl std::fmt::Debug for Sent {
 
 /// Counts a request or connection that the server dropped to limit its load.
 pub fn shed(reason: &'static str) {
-    holdfast_store::metrics::shed(reason);
+    holdfast_metrics::shed(reason);
 }
 
 /// Adjusts the number of open sockets.
 pub fn sockets(surface: &'static str, delta: i64) {
-    holdfast_store::metrics::sockets(surface, delta);
+    holdfast_metrics::sockets(surface, delta);
 }
 
 /// The outcome label of a status. Statuses are grouped to keep the number of labels small.

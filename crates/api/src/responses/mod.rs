@@ -107,7 +107,7 @@ impl ResponsesCache {
 
     /// Counts a rendering failure. Logs the failure once per response and document version.
     pub fn report_failure(&self, name: &str, error: &TemplateError) {
-        holdfast_store::metrics::shard().template_failures.with_label_values(&["response"]).inc();
+        holdfast_metrics::shard().template_failures.with_label_values(&["response"]).inc();
         if self.logged.lock().insert(name.to_owned()) {
             tracing::warn!(template = format!("response.{name}"), %error, "a template failed");
         }

@@ -71,7 +71,7 @@ async fn retries_store_each_entry_once_and_an_overflow_leaves_a_gap_entry() {
     let entries = node.all().await;
     assert_eq!(entries.len(), QUEUE_ENTRIES + 1);
     assert_eq!((entries[0].action.as_str(), entries[0].count), ("gap", 25));
-    assert_eq!(holdfast_store::metrics::privacy().audit_dropped.get(), 25);
+    assert_eq!(holdfast_metrics::privacy().audit_dropped.get(), 25);
 }
 
 #[tokio::test(start_paused = true)]

@@ -9,7 +9,6 @@ use holdfast_domain::session::event::EventKind;
 use holdfast_indexer::{Kind, Search, Status, item_excerpts, parse_query};
 use holdfast_search::Request;
 use holdfast_shard_api::api::background::SourceError;
-use holdfast_store::metrics;
 use holdfast_store::store::changes::{Change, ChangeState, Subject};
 use holdfast_store::store::contacts::{keys, rows};
 use holdfast_store::store::rows::{Mutation, Table};
@@ -184,7 +183,7 @@ async fn low_disk_space_pauses_indexing_but_not_searching() {
     node.skip(5 * HOUR);
     node.start_and_complete().await;
     // The tests share the gauge, and only this one is five hours behind.
-    let lag = async || (18_000..18_600).contains(&metrics::reports().search_behind.get());
+    let lag = async || (18_000..18_600).contains(&holdfast_metrics::reports().search_behind.get());
     node.until("the lag in the metric", lag).await;
     node.expect("hello", &[1]).await;
     assert_eq!(node.reads(&new), 0);

@@ -9,7 +9,6 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, oneshot, watch};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::{Batch, Rows};
 use holdfast_store::store::status::StatusCell;
 use parking_lot::Mutex;
@@ -168,7 +167,7 @@ impl DecisionLog {
         let weight = content.len().max(ENTRY_WEIGHT);
         let (done, written) = oneshot::channel();
         shared.pending_bytes.send_modify(|bytes| *bytes += weight);
-        metrics::restore().decisions_pending.inc();
+        holdfast_metrics::restore().decisions_pending.inc();
         let (turn, turn_ended) = oneshot::channel::<()>();
         let is_ordered = matches!(decision, Decision::RowChanged { change } if change.is_ordered());
         let previous = if is_ordered { self.0.last_ordered.lock().replace(turn_ended) } else { None };
@@ -179,7 +178,7 @@ impl DecisionLog {
             shared.write(&log, name, &content).await;
             drop(turn);
             shared.pending_bytes.send_modify(|bytes| *bytes -= weight);
-            metrics::restore().decisions_pending.dec();
+            holdfast_metrics::restore().decisions_pending.dec();
             // The caller may have stopped waiting.
             let _ = done.send(());
         }));
@@ -241,6 +240,6 @@ impl Shared {
 
 /// Counts a decision that will not be logged.
 pub fn report_loss(why: &str) {
-    metrics::restore().decisions_dropped.inc();
+    holdfast_metrics::restore().decisions_dropped.inc();
     tracing::error!(why, "the decision log may be incomplete; take a new backup");
 }

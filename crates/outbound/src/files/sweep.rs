@@ -13,7 +13,6 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
-use holdfast_store::metrics;
 
 use super::ledger::{CleanupReason, LedgerEntry};
 use super::{FileCopy, Files, FilesError};
@@ -94,9 +93,9 @@ impl Sweeper {
             }
             (Reference::By(seq), CleanupReason::Until) => {
                 self.record_deletion(noted.copy, seq).await.map_err(unknown)?;
-                metrics::files().over.inc();
+                holdfast_metrics::files().over.inc();
             }
-            (Reference::Nowhere, _) => metrics::files().orphaned.inc(),
+            (Reference::Nowhere, _) => holdfast_metrics::files().orphaned.inc(),
         }
         self.files.retire(noted, now).await
     }

@@ -34,7 +34,6 @@ use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use holdfast_shard_api::api::outbound::{ActionCall, Answer, Download, OutboundPort, Request};
-use holdfast_store::metrics;
 use holdfast_store::store::rows::BoxFuture;
 use holdfast_store::store::status::StatusCell;
 use parking_lot::Mutex;
@@ -211,7 +210,7 @@ impl Shared {
             }
         };
         let histogram =
-            metrics::shard().outside_seconds.with_label_values(&[destination.name.as_str(), result]);
+            holdfast_metrics::shard().outside_seconds.with_label_values(&[destination.name.as_str(), result]);
         histogram.observe(self.clock().saturating_sub(started).as_secs_f64());
         answer
     }

@@ -10,7 +10,6 @@ use holdfast_domain::contact::ContactErasure;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::supplied::supplied_by;
-use holdfast_store::metrics;
 use holdfast_store::store::erasure::ERASED;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Batch, Mutation, Table, WriteError};
@@ -275,7 +274,7 @@ fn count(entry: &BatchEntry) {
         Subject::Contact { .. } => "contact",
         Subject::AgentDay { .. } => "agent_day",
     };
-    metrics::privacy().erased.with_label_values(&[kind, why]).inc();
+    holdfast_metrics::privacy().erased.with_label_values(&[kind, why]).inc();
 }
 
 fn failure(step: impl Display, error: impl Display) -> PrivacyError {

@@ -26,7 +26,6 @@ use holdfast_base::types::{JournalId, Time};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::erasure::Eraser;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_store::metrics;
 use tokio::sync::Mutex;
 
 pub use self::originals::Originals;
@@ -108,10 +107,10 @@ struct Job {
 
 impl Drop for Job {
     fn drop(&mut self) {
-        metrics::privacy().erasures_open.set(0);
-        metrics::privacy().erasures_failing.set(0);
-        metrics::privacy().erasures_held.set(0);
-        metrics::privacy().retention_paused.set(0);
+        holdfast_metrics::privacy().erasures_open.set(0);
+        holdfast_metrics::privacy().erasures_failing.set(0);
+        holdfast_metrics::privacy().erasures_held.set(0);
+        holdfast_metrics::privacy().retention_paused.set(0);
     }
 }
 

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_domain::contact::EntryId;
-use holdfast_store::metrics;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::WriteRejection;
 
@@ -72,9 +71,9 @@ impl Queue {
             self.seen.insert(entry.id, same.unwrap_or(Seen { entry: *entry, since: now, retry: None }));
         }
         let count = |counts: fn(&Seen) -> bool| self.seen.values().filter(|seen| counts(seen)).count() as i64;
-        metrics::privacy().erasures_open.set(count(Seen::is_running));
-        metrics::privacy().erasures_failing.set(count(|seen| seen.retry.is_some()));
-        metrics::privacy().erasures_held.set(count(|seen| !seen.is_running()));
+        holdfast_metrics::privacy().erasures_open.set(count(Seen::is_running));
+        holdfast_metrics::privacy().erasures_failing.set(count(|seen| seen.retry.is_some()));
+        holdfast_metrics::privacy().erasures_held.set(count(|seen| !seen.is_running()));
         let mut due: Vec<&Seen> =
             self.seen.values().filter(|seen| seen.is_due(state.releases, now)).collect();
         due.sort_by_key(|seen| seen.retry.map_or(seen.since, |retry| retry.at));

@@ -1,7 +1,6 @@
 //! Follows the configured periods, and starts and finishes passes.
 
 use holdfast_base::types::Time;
-use holdfast_store::metrics;
 use holdfast_store::store::revisions::Watch;
 
 use super::pass::Walk;
@@ -116,7 +115,7 @@ impl Job {
             state = privacy.update_state(advance).await?;
         }
         let is_paused = state.is_paused(now);
-        let gauge = &metrics::privacy().retention_paused;
+        let gauge = &holdfast_metrics::privacy().retention_paused;
         if is_paused && gauge.get() == 0 {
             tracing::warn!("retention is paused because the clock jumped; an admin must confirm the date");
         }

@@ -36,7 +36,7 @@ struct Running;
 
 impl Drop for Running {
     fn drop(&mut self) {
-        holdfast_store::metrics::contacts().backfill_reached.set(0);
+        holdfast_metrics::contacts().backfill_reached.set(0);
     }
 }
 
@@ -137,7 +137,7 @@ impl Directory {
 
     /// Processes the next page, or moves on to the next month. Returns `false` if nothing is left for now.
     async fn backfill_page(&self, progress: &mut Backfill) -> Attempt<bool> {
-        holdfast_store::metrics::contacts().backfill_reached.set((progress.reached.0 / 1_000).cast_signed());
+        holdfast_metrics::contacts().backfill_reached.set((progress.reached.0 / 1_000).cast_signed());
         let page = self.next_records(progress).await?;
         let Some(&(reached, last)) = page.last() else {
             let next = next_month(progress.reached);
@@ -221,7 +221,7 @@ impl Directory {
             self.write(erase_attribute_rows(&*self.services.rows, &head, &self.services.hasher).await?).await;
         }
         self.write(clear).await;
-        holdfast_store::metrics::contacts().backfilled.inc();
+        holdfast_metrics::contacts().backfilled.inc();
         Ok(())
     }
 }

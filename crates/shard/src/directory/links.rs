@@ -80,7 +80,7 @@ impl Directory {
             return Ok(None);
         }
         if let Some(link) = link {
-            holdfast_store::metrics::contacts().repeated.inc();
+            holdfast_metrics::contacts().repeated.inc();
             return self.confirm_link(conversation, link).await.map(Some);
         }
         let request = Applied {

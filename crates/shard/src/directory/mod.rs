@@ -169,7 +169,7 @@ impl Directory {
         if matches!(outcome, Outcome::Identified(_)) {
             let took =
                 std::time::Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));
-            holdfast_store::metrics::contacts().identify_seconds.observe(took.as_secs_f64());
+            holdfast_metrics::contacts().identify_seconds.observe(took.as_secs_f64());
         }
         Ok(outcome)
     }

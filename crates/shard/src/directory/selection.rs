@@ -102,7 +102,7 @@ impl Directory {
                 .update(profile, |profile| profile.remember(Applied { decision: Some(decision), ..request }));
         }
         let contact = self.store(before, after).await?;
-        let metrics = holdfast_store::metrics::contacts();
+        let metrics = holdfast_metrics::contacts();
         if decision.created { &metrics.created } else { &metrics.matched }.inc();
         Ok(Selection { contact, profile, decision })
     }

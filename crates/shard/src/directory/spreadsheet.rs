@@ -27,7 +27,7 @@ impl Directory {
         after.enter(&row.identifiers);
         let contact = self.store(before, after).await?;
         if before.is_none() {
-            holdfast_store::metrics::contacts().created.inc();
+            holdfast_metrics::contacts().created.inc();
         }
         let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
         Ok(Written { created: decision.is_some_and(|decision| decision.created), ..Written::of(&contact) })

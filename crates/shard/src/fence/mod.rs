@@ -94,7 +94,7 @@ impl FenceChecks {
             return None;
         }
         let check = self.rows.check_fence(self.of).now_or_never()?.ok()?;
-        holdfast_store::metrics::shard().fence_checks.inc();
+        holdfast_metrics::shard().fence_checks.inc();
         if check == FenceState::Fenced {
             self.fenced.send_replace(true);
         }
@@ -230,7 +230,7 @@ impl FenceTask {
     fn answered(&mut self, number: u64, began: u64, answer: Result<FenceState, ReadError>) -> FenceState {
         let now = self.runtime.monotonic();
         let took = now.saturating_sub(began);
-        let metrics = holdfast_store::metrics::shard();
+        let metrics = holdfast_metrics::shard();
         metrics.fence_checks.inc();
         match answer {
             Ok(FenceState::Fenced) => return FenceState::Fenced,

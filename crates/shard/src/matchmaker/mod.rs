@@ -190,7 +190,7 @@ impl MatchmakerTask {
         if self.matchmaker.register(session, request, now) {
             self.request_silence.rounds.insert(id, 0);
         } else {
-            holdfast_store::metrics::shed("seeks");
+            holdfast_metrics::shed("seeks");
         }
     }
 
@@ -265,8 +265,8 @@ impl Drop for MatchmakerTask {
 }
 
 fn set_waiting_gauges(queue: &str, waiting: u32, messages: u32) {
-    holdfast_store::metrics::shard().queue_waiting.with_label_values(&[queue]).set(i64::from(waiting));
-    holdfast_store::metrics::shard().queue_messages.with_label_values(&[queue]).set(i64::from(messages));
+    holdfast_metrics::shard().queue_waiting.with_label_values(&[queue]).set(i64::from(waiting));
+    holdfast_metrics::shard().queue_messages.with_label_values(&[queue]).set(i64::from(messages));
 }
 
 fn log_ignored(ignored: &Ignored) {

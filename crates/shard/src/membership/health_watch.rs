@@ -14,7 +14,6 @@ use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::wire::Answer;
-use holdfast_store::metrics;
 use tokio::sync::Notify;
 
 use super::sites::{Cause, Isolation};
@@ -77,8 +76,8 @@ impl HealthWatch {
 
     async fn compare(&self, me: Incarnation) -> ServingState {
         let own = self.services.health_report();
-        metrics::health().store.set(own.store_ms.into());
-        metrics::health().stall.set(own.stall_ms.into());
+        holdfast_metrics::health().store.set(own.store_ms.into());
+        holdfast_metrics::health().stall.set(own.stall_ms.into());
         let map = self.ownership_log.view().map.clone();
         let slow_from = Timeout::Slow.on(&*self.peers);
         // A node that an operator or a shutdown drains must not return by itself.
@@ -98,7 +97,7 @@ impl HealthWatch {
             millis = own.delay_ms(),
             "this node is slower than its peers; giving up its shards"
         );
-        metrics::health().is_withdrawn.set(1);
+        holdfast_metrics::health().is_withdrawn.set(1);
         isolation.set(Cause::Slow, true);
         self.services.uptime()
     }

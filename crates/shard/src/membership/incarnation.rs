@@ -181,7 +181,7 @@ impl RunningIncarnation {
                 .await;
         }
         workers.end();
-        holdfast_store::metrics::shard().shards_owned.set(0);
+        holdfast_metrics::shard().shards_owned.set(0);
         if let Some(order) = draining {
             // The requester may have timed out.
             let _ = order.done.send(());
@@ -235,9 +235,7 @@ impl RunningIncarnation {
             }
         }
         self.fences.tidy(map);
-        holdfast_store::metrics::shard()
-            .shards_owned
-            .set(i64::try_from(self.working.len()).unwrap_or(i64::MAX));
+        holdfast_metrics::shard().shards_owned.set(i64::try_from(self.working.len()).unwrap_or(i64::MAX));
         self.notify_owner_changes(map);
         self.hand_over(map);
     }
@@ -366,7 +364,7 @@ impl RunningIncarnation {
             JobResult::Released(shard, epoch) => {
                 if self.leaving.get(&shard) == Some(&epoch) {
                     self.leaving.remove(&shard);
-                    holdfast_store::metrics::cluster().handed_over.inc();
+                    holdfast_metrics::cluster().handed_over.inc();
                 }
             }
             JobResult::Paused { with_matchmaker } => {

@@ -142,7 +142,7 @@ impl Membership {
             self.owners.is_now(Some(incarnation));
             let over = self.run_incarnation(incarnation).await;
             self.owners.is_now(None);
-            holdfast_store::metrics::shard().incarnations_ended.with_label_values(&[over.name()]).inc();
+            holdfast_metrics::shard().incarnations_ended.with_label_values(&[over.name()]).inc();
             match over {
                 EndReason::Stopped => return,
                 EndReason::Deposed => self.deposed(incarnation),
@@ -176,7 +176,7 @@ impl Membership {
         let was_planned =
             over == EndReason::Stopped || self.end_reason(incarnation) == Some(Reason::Operator);
         self.services.health.lock().record_end(was_planned, self.services.uptime());
-        holdfast_store::metrics::health().is_withdrawn.set(0);
+        holdfast_metrics::health().is_withdrawn.set(0);
         self.isolated.set(Cause::Slow, false);
         over
     }

@@ -54,7 +54,7 @@ impl Isolation {
         let has_changed = std::mem::replace(&mut causes[cause as usize], applies) != applies;
         if has_changed {
             let is_isolated = causes.contains(&true);
-            holdfast_store::metrics::sites().isolated.set(i64::from(is_isolated));
+            holdfast_metrics::sites().isolated.set(i64::from(is_isolated));
             self.published.send_replace(is_isolated);
         }
         has_changed

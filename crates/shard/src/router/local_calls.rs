@@ -128,7 +128,7 @@ impl LocalCalls {
             match self.local_shards.session(session, ToSession::Act(principal, request, reply)) {
                 Ok(()) => return Ok(()),
                 Err(SendFailure::Full(unsent)) => {
-                    holdfast_store::metrics::shed("shard_queue");
+                    holdfast_metrics::shed("shard_queue");
                     (CallFailure::Rejected(busy()), unsent)
                 }
                 Err(SendFailure::NotHere(unsent)) => (CallFailure::NotOwner, unsent),
@@ -224,7 +224,7 @@ fn answered<T: Send + 'static, R: Send + 'static, M>(
             }
         }),
         Err(SendFailure::Full(_)) => {
-            holdfast_store::metrics::shed("shard_queue");
+            holdfast_metrics::shed("shard_queue");
             Box::pin(std::future::ready(Err(CallFailure::Rejected(busy()))))
         }
         Err(SendFailure::NotHere(_)) => Box::pin(std::future::ready(Err(CallFailure::NotOwner))),

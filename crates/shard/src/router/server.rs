@@ -104,7 +104,7 @@ impl PeerServer {
     /// denial: a forbidden act, and a request for a service that was just removed. Any other denial suggests
     /// a compromised edge, and is logged at a limited rate.
     fn log_denied(&self, from: &str, Denied(what): Denied) -> Answer {
-        holdfast_store::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
+        holdfast_metrics::cluster().edge_denied.with_label_values(&[what]).inc();
         let now = self.search.runtime.monotonic();
         let before = self.last_logged.load(Relaxed);
         let is_time =
@@ -389,7 +389,7 @@ impl StreamServer<'_> {
             };
         }
         if self.mailbox.overflowed() {
-            holdfast_store::metrics::shed("slow_lane");
+            holdfast_metrics::shed("slow_lane");
         }
     }
 

@@ -89,7 +89,7 @@ impl SessionRouter for SingleNodeRouter {
         match self.services.local_shards.session(session, request) {
             Ok(()) => {}
             Err(SendFailure::Full(ToSession::Act(_, _, reply))) => {
-                holdfast_store::metrics::shed("shard_queue");
+                holdfast_metrics::shed("shard_queue");
                 reply.give(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
             }
             Err(SendFailure::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),

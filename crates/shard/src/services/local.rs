@@ -192,7 +192,7 @@ impl LocalShards {
         let outcome: BoxFuture<Result<Outcome, RequestError>> = match self.directory(request) {
             Ok(()) => Box::pin(async move { answer.await.unwrap_or(Err(RequestError::Unknown)) }),
             Err(SendFailure::Full(_)) => {
-                holdfast_store::metrics::shed("shard_queue");
+                holdfast_metrics::shed("shard_queue");
                 Box::pin(std::future::ready(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })))
             }
             Err(SendFailure::NotHere(request)) => {

@@ -64,7 +64,7 @@ pub struct PendingRecovery(Arc<AtomicUsize>);
 
 impl Drop for PendingRecovery {
     fn drop(&mut self) {
-        holdfast_store::metrics::shard().recovering.dec();
+        holdfast_metrics::shard().recovering.dec();
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
 }
@@ -150,7 +150,7 @@ impl RecoveryQueue {
 
     /// Counts a journal as awaiting recovery until the returned guard is dropped.
     pub fn expect(&self) -> PendingRecovery {
-        holdfast_store::metrics::shard().recovering.inc();
+        holdfast_metrics::shard().recovering.inc();
         self.unread.fetch_add(1, Ordering::Relaxed);
         PendingRecovery(self.unread.clone())
     }
@@ -218,7 +218,7 @@ impl RecoveryQueue {
 }
 
 fn publish_permits(turns: usize) {
-    holdfast_store::metrics::shard().recovery_turns.set(i64::try_from(turns).unwrap_or(i64::MAX));
+    holdfast_metrics::shard().recovery_turns.set(i64::try_from(turns).unwrap_or(i64::MAX));
 }
 
 /// The adaptive concurrency limit.

@@ -126,7 +126,7 @@ pub async fn start_reaching(
     for shard in 0..shards {
         workers.start(shard, epoch);
     }
-    holdfast_store::metrics::shard().shards_owned.set(i64::from(shards));
+    holdfast_metrics::shard().shards_owned.set(i64::from(shards));
     let node = runtime.clone();
     let running = Arc::downgrade(&workers);
     runtime.spawn(Box::pin(async move {

@@ -68,7 +68,7 @@ async fn run(
             (current_at, has_warned) = (now, false);
         }
         let behind = Duration::from_nanos(now.saturating_sub(current_at));
-        holdfast_store::metrics::config_behind().set(behind.as_secs().cast_signed());
+        holdfast_metrics::config_behind().set(behind.as_secs().cast_signed());
         if let Err(error) = result
             && behind >= WARN_AFTER
             && !std::mem::replace(&mut has_warned, true)

@@ -96,13 +96,8 @@ fn report(entry: &SeenTakeover) {
     match entry.what {
         TakeoverKind::Takeover => {
             // A drill's failovers must not spend the error budget.
-            let is_drill =
-                entry.at.0 / 1_000 < holdfast_store::metrics::cluster().drill_end.get().unsigned_abs();
-            let record = if is_drill {
-                holdfast_store::metrics::drill_takeover
-            } else {
-                holdfast_store::metrics::takeover
-            };
+            let is_drill = entry.at.0 / 1_000 < holdfast_metrics::cluster().drill_end.get().unsigned_abs();
+            let record = if is_drill { holdfast_metrics::drill_takeover } else { holdfast_metrics::takeover };
             for (phase, since) in entry.phases.over() {
                 record(phase, since.as_secs_f64());
             }
@@ -122,7 +117,7 @@ fn report(entry: &SeenTakeover) {
         }
         TakeoverKind::HandOver => {
             if let Some(since) = acknowledged {
-                holdfast_store::metrics::takeover("handed_over", since.as_secs_f64());
+                holdfast_metrics::takeover("handed_over", since.as_secs_f64());
             }
             tracing::info!(
                 peer,

@@ -226,7 +226,7 @@ impl Worker {
             self.schedule(journal);
         }
         let took = Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(flight.sent));
-        holdfast_store::metrics::shard().store_write_seconds.observe(took.as_secs_f64());
+        holdfast_metrics::shard().store_write_seconds.observe(took.as_secs_f64());
         self.stored.insert(key);
         self.replaced.extend(flight.list.map(|place| Replaced::ByRow(journal.id.clone(), place)));
     }
@@ -236,7 +236,7 @@ impl Worker {
         let Some(flight) = journal.flights.get_mut(&ticket) else { return };
         flight.tries += 1;
         let tries = flight.tries;
-        holdfast_store::metrics::shard().store_unknown_total.inc();
+        holdfast_metrics::shard().store_unknown_total.inc();
         tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
         let key = journal.key();
         let sleep = self.services.runtime.sleep(backoff(tries));
@@ -265,7 +265,7 @@ impl Worker {
 /// Records the metrics of flows and offers. Call it before the event is applied.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no metric")]
 pub(super) fn record_metrics(session: &Session, event: &Event) {
-    let shard = holdfast_store::metrics::shard();
+    let shard = holdfast_metrics::shard();
     let offers = &shard.offers_total;
     match &event.what {
         EventKind::Step { step, state: StepState::Entered(entered) } => {

@@ -108,7 +108,7 @@ impl Worker {
 /// Logs and counts the configured templates that failed during a decision.
 pub(super) fn report_template_failures(session: &Session, decision: &holdfast_domain::session::Decision) {
     for holdfast_domain::session::TemplateFailure { template, error } in &decision.template_failures {
-        holdfast_store::metrics::shard().template_failures.with_label_values(&["flow"]).inc();
+        holdfast_metrics::shard().template_failures.with_label_values(&["flow"]).inc();
         tracing::warn!(session = %session.id(), %template, %error, "a template failed");
     }
 }

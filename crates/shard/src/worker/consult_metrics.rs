@@ -20,7 +20,7 @@ pub(super) fn record(session: &Session, event: &EventKind) {
         ConsultMode::Consult => "consult",
         ConsultMode::Conference => "conference",
     };
-    holdfast_store::metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
+    holdfast_metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
 }
 
 const fn result(why: ConsultEnd) -> &'static str {

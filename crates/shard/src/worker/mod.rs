@@ -96,7 +96,7 @@ const BUSY: RequestError = RequestError::Busy { retry_ms: limits::REPEAT_AFTER }
 
 /// Counts a request that is rejected because too much work is waiting, and returns its error.
 fn shed(reason: &'static str) -> RequestError {
-    holdfast_store::metrics::shed(reason);
+    holdfast_metrics::shed(reason);
     BUSY
 }
 

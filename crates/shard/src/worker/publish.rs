@@ -157,7 +157,7 @@ impl Worker {
 
     /// A fence check that began after all this was stored found nothing.
     fn on_clean_check(&mut self, journals: &mut Journals, covered: Covered) {
-        holdfast_store::metrics::shard().fence_checks_shared.inc_by(covered.publish.len() as u64);
+        holdfast_metrics::shard().fence_checks_shared.inc_by(covered.publish.len() as u64);
         covered.ahead.into_iter().for_each(|(caller, rejection)| caller.reject(rejection.into()));
         for (id, upto) in covered.publish {
             // The agent's next day may have begun since, and the fence check does not cover it.
@@ -252,7 +252,7 @@ impl Worker {
             match due {
                 AfterPublish::Reply(reply, result) => {
                     if result.as_ref().is_ok_and(|receipt| !receipt.repeated) {
-                        holdfast_store::metrics::shard().sends_acknowledged.inc();
+                        holdfast_metrics::shard().sends_acknowledged.inc();
                         self.record_acknowledgement();
                     }
                     reply.give(result);

@@ -44,7 +44,7 @@ pub(super) fn record(session: &Session, event: &Event, center: &Center) {
         }
         _ => return,
     };
-    let shard = holdfast_store::metrics::shard();
+    let shard = holdfast_metrics::shard();
     if !is_live(session) {
         return shard.message_waits.with_label_values(&[name, outcome]).inc();
     }

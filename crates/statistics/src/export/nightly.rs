@@ -14,7 +14,6 @@ use holdfast_reports::local::{PERIOD_DAYS_MAX, Period, Zone};
 use holdfast_reports::table::{Format, TableWriter};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
-use holdfast_store::metrics;
 use holdfast_store::store::rows::Batch;
 use jiff::civil::{Date, date};
 use jiff::{Timestamp, ToSpan as _};
@@ -75,7 +74,7 @@ struct Running;
 
 impl Drop for Running {
     fn drop(&mut self) {
-        metrics::reports().export_age.set(0);
+        holdfast_metrics::reports().export_age.set(0);
     }
 }
 
@@ -93,7 +92,7 @@ impl MaintenanceJob for NightlyExport {
                 }
                 // Never 0, which means that this node does not run the export.
                 let age = (runtime.now().since(completed_at) / 1_000).max(1);
-                metrics::reports().export_age.set(age.cast_signed());
+                holdfast_metrics::reports().export_age.set(age.cast_signed());
                 runtime.sleep(pause).await;
                 pause = (pause * 2).min(PAUSE.1);
             }

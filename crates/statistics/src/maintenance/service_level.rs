@@ -9,7 +9,6 @@ use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Dimension, Quarter, Vector};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
-use holdfast_store::metrics;
 
 use crate::query::{self, QueryError};
 
@@ -61,7 +60,7 @@ impl Published {
         let units = center.units.keys().cloned().collect();
         let period = Period::recent(now, PAST_QUARTERS);
         let totals = query::totals_by_unit(&*source.rows(), Dimension::Queue, units, &period).await?;
-        let gauges = metrics::reports();
+        let gauges = holdfast_metrics::reports();
         for (name, queue) in &center.queues {
             let mut sum = Vector::default();
             totals.get(name).into_iter().flatten().for_each(|(_, vector)| sum.merge(vector));
@@ -78,6 +77,6 @@ impl Published {
 
 impl Drop for Published {
     fn drop(&mut self) {
-        self.0.iter().for_each(|name| metrics::reports().remove_service_level(name));
+        self.0.iter().for_each(|name| holdfast_metrics::reports().remove_service_level(name));
     }
 }

@@ -13,7 +13,6 @@ use holdfast_reports::Day;
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
-use holdfast_store::metrics;
 use holdfast_store::store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::Rows;
@@ -95,7 +94,7 @@ impl Lag {
     async fn report(&self, runtime: &dyn Runtime) {
         loop {
             let millis = runtime.now().since(Time(self.0.load(Ordering::Relaxed)));
-            metrics::reports().statistics_behind.set((millis / 1_000).cast_signed());
+            holdfast_metrics::reports().statistics_behind.set((millis / 1_000).cast_signed());
             runtime.sleep(TICK).await;
         }
     }
@@ -103,7 +102,7 @@ impl Lag {
 
 impl Drop for Lag {
     fn drop(&mut self) {
-        metrics::reports().statistics_behind.set(0);
+        holdfast_metrics::reports().statistics_behind.set(0);
     }
 }
 
@@ -336,7 +335,7 @@ impl Task {
         self.writer.commit(pass, &mut self.progress).await;
         match walk.purpose {
             Purpose::Nightly if repairs > 0 => {
-                metrics::reports().statistics_repairs.inc_by(repairs);
+                holdfast_metrics::reports().statistics_repairs.inc_by(repairs);
                 tracing::warn!(count = repairs, "the nightly check repaired statistics");
             }
             Purpose::Backfill if is_finished => {

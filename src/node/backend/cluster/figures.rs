@@ -8,11 +8,10 @@ use holdfast_cluster::link::{LinkCounters, LinkFigures, LinkState, Links, Port};
 use holdfast_cluster::ownership::{Map, NodeName, State};
 use holdfast_shard::router::CenterSource as _;
 use holdfast_shard::router::edge::EdgeView;
-use holdfast_store::metrics;
 
 /// Copies the Raft, failure detector and link counters.
 pub(super) fn copy(cluster: &Cluster, detector: &Arc<Detector>, links: &Arc<Links>, counters: &LinkCounters) {
-    let into = metrics::cluster();
+    let into = holdfast_metrics::cluster();
     let status = cluster.status();
     wires(links, counters);
     into.term.set(whole(status.term));
@@ -43,7 +42,7 @@ fn voters(map: &Map, voters: &[NodeName]) {
     let is_up = |name: &&NodeName| matches!(state(name), Some(State::Up | State::Draining));
     let up = voters.iter().filter(is_up).count();
     for (state, count) in [("up", up), ("down", voters.len() - up)] {
-        metrics::cluster().voters.with_label_values(&[state]).set(whole(count as u64));
+        holdfast_metrics::cluster().voters.with_label_values(&[state]).set(whole(count as u64));
     }
 }
 
@@ -53,19 +52,19 @@ pub(in crate::node::backend) fn wires(links: &Links, counters: &LinkCounters) {
     let states = links.states();
     for (state, name) in STATES {
         let count = states.iter().filter(|(_, found)| *found == state).count();
-        metrics::cluster().links.with_label_values(&[name]).set(whole(count as u64));
+        holdfast_metrics::cluster().links.with_label_values(&[name]).set(whole(count as u64));
     }
 }
 
 /// Copies the number of connected edges.
 pub(super) fn edges(port: &Port) {
-    metrics::cluster().edges.set(whole(port.edges() as u64));
+    holdfast_metrics::cluster().edges.set(whole(port.edges() as u64));
 }
 
 /// Copies an edge's view of the cluster.
 pub(in crate::node::backend) fn record_edge(edge_view: &Arc<EdgeView>) {
-    metrics::cluster().nodes_heard.set(whole(edge_view.count() as u64));
-    metrics::process().config_version.set(whole(edge_view.center().version));
+    holdfast_metrics::cluster().nodes_heard.set(whole(edge_view.count() as u64));
+    holdfast_metrics::process().config_version.set(whole(edge_view.center().version));
 }
 
 /// Copies the outcomes of inbound and outbound handshakes.
@@ -82,7 +81,7 @@ fn hellos(found: &LinkFigures) {
         ("failed_there", found.dials_failed),
     ];
     for (outcome, count) in outcomes {
-        metrics::cluster().hellos.with_label_values(&[outcome]).set(whole(count));
+        holdfast_metrics::cluster().hellos.with_label_values(&[outcome]).set(whole(count));
     }
 }
 

@@ -35,7 +35,6 @@ use holdfast_shard::membership::Isolated;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::Rows;
 use secrecy::ExposeSecret as _;
 
@@ -173,13 +172,13 @@ fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
     let links = wires.links.clone();
     let counters = wires.dialer.counters().clone();
     let port = wires.port.clone();
-    metrics::before_scrape(move || {
+    holdfast_metrics::before_scrape(move || {
         let Some(detector) = detector.upgrade() else { return };
         figures::copy(&counted, &detector, &links, &counters);
         figures::edges(&port);
         if let Ok(space) = rustix::fs::statvfs(&directory) {
             let free = space.f_bavail.saturating_mul(space.f_frsize);
-            metrics::cluster().disk_full.set(i64::from(free < DISK_FULL_BYTES));
+            holdfast_metrics::cluster().disk_full.set(i64::from(free < DISK_FULL_BYTES));
         }
     });
 }

@@ -12,7 +12,6 @@ use holdfast_cluster::detector::Reason;
 use holdfast_cluster::link::{CallError, Links};
 use holdfast_cluster::ownership::{Incarnation, Map, Node, State};
 use holdfast_runtime::Runtime;
-use holdfast_store::metrics;
 
 use super::peers::PING;
 
@@ -34,7 +33,7 @@ pub(super) fn start(
     round_trip: Option<Duration>,
 ) {
     let scraped = cluster.clone();
-    metrics::before_scrape(move || report_zones(&scraped));
+    holdfast_metrics::before_scrape(move || report_zones(&scraped));
     if let Some(limit) = round_trip {
         let prober = Prober { runtime: runtime.clone(), cluster: cluster.clone(), links: links.clone() };
         runtime.spawn(Box::pin(prober.run(limit)));
@@ -65,7 +64,7 @@ fn is_active(map: &Map, node: &Node) -> bool {
 fn report_zones(cluster: &Cluster) {
     let map = cluster.map().map.clone();
     let voters = cluster.status().voters;
-    let gauges = metrics::sites();
+    let gauges = holdfast_metrics::sites();
     let mut zones = BTreeMap::<&str, [usize; 3]>::new();
     for (name, node) in map.nodes().iter().filter(|(_, node)| !node.zone.is_empty()) {
         let [up, votes, shards] = zones.entry(node.zone.as_str()).or_default();
@@ -93,7 +92,7 @@ struct Prober {
 
 impl Prober {
     async fn run(self, limit: Duration) {
-        let gauges = metrics::sites();
+        let gauges = holdfast_metrics::sites();
         let mut next_warning = Duration::ZERO;
         gauges.round_trip_limit.set(micros(limit));
         loop {

@@ -12,7 +12,6 @@ use holdfast_cluster::link::{Identity, LinkState, Links, Peer, PeerId};
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
 use holdfast_runtime::Runtime;
 use holdfast_shard::takeovers::TakeoverLog;
-use holdfast_store::metrics;
 use parking_lot::Mutex;
 
 use super::levels::Levels;
@@ -162,7 +161,7 @@ impl Watcher {
             if up && self.proposing.lock().insert(*incarnation) {
                 self.takeover_log.found(Incarnation(*incarnation));
                 tracing::warn!(peer = %peer.name, incarnation = *incarnation, why = why.word(), "a node is to be deposed");
-                metrics::cluster().depositions.with_label_values(&[why.word()]).inc();
+                holdfast_metrics::cluster().depositions.with_label_values(&[why.word()]).inc();
                 if *why == Suspected::Silent && !self.has_sites {
                     self.replace_if_leader(peer);
                 }

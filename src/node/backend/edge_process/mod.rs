@@ -16,7 +16,6 @@ use holdfast_runtime::Runtime;
 use holdfast_shard::router::edge::EdgeView;
 use holdfast_shard::start_edge;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_store::metrics;
 use secrecy::ExposeSecret as _;
 
 use self::listening::Subscriptions;
@@ -76,7 +75,7 @@ async fn start(
     runtime.spawn(Box::pin(renew(shared.clone(), edge_view.clone())));
     let counted = edge_view.clone();
     let kept = links.clone();
-    metrics::before_scrape(move || {
+    holdfast_metrics::before_scrape(move || {
         figures::wires(&kept, &counters);
         figures::record_edge(&counted);
     });

@@ -15,7 +15,6 @@ use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Incarnation, Map, NodeName, State};
 use holdfast_runtime::Runtime;
-use holdfast_store::metrics;
 use parking_lot::Mutex;
 use serde_json::json;
 
@@ -172,7 +171,7 @@ impl Pods {
     async fn remove_from_services(&self, pod: &str, why: ConditionReason, now: u64) -> bool {
         let result = self.unready(pod, why, now).await;
         let outcome = if result.is_ok() { "told" } else { "failed" };
-        metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
+        holdfast_metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
         if let Err(error) = &result {
             let error = format!("{error:#}");
             tracing::warn!(

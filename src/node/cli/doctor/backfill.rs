@@ -1,6 +1,6 @@
 //! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
 
-use holdfast_store::metrics::table::BACKFILL_REACHED;
+use holdfast_metrics::table::BACKFILL_REACHED;
 use holdfast_store::store::contacts::{Backfill, keys, rows};
 use holdfast_store::store::rows::Table;
 

@@ -2,7 +2,7 @@
 
 use holdfast_encryption::keys::{Key, ROW_KEY};
 use holdfast_encryption::rows::RowCipher;
-use holdfast_store::metrics::table::ENCRYPTION_KEYS;
+use holdfast_metrics::table::ENCRYPTION_KEYS;
 use holdfast_store::store::codec::cluster;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::rows::embedded::{self, Options};

@@ -1,6 +1,6 @@
 //! Checks the placement of the voters and the round-trip times, from the running node's metrics.
 
-use holdfast_store::metrics::table::{ROUND_TRIP_LIMIT, ZONE_ROUND_TRIP, ZONE_VOTERS};
+use holdfast_metrics::table::{ROUND_TRIP_LIMIT, ZONE_ROUND_TRIP, ZONE_VOTERS};
 
 use crate::cassandra::preflight::Finding;
 

@@ -8,13 +8,12 @@ use std::sync::Arc;
 use std::time::SystemTime;
 
 use arc_swap::ArcSwap;
+pub use mutual::MutualTls;
 use parking_lot::Mutex;
 use rustls::ServerConfig;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::TlsAcceptor;
-
-pub use mutual::MutualTls;
 
 /// Why a certificate cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -105,7 +104,7 @@ fn ends(chain: &[CertificateDer<'_>]) -> Option<i64> {
 /// Exports the expiry of the active certificate as a metric.
 fn report_expiry(listener: &'static str, ends: Option<i64>) {
     if let Some(ends) = ends {
-        holdfast_store::metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);
+        holdfast_metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);
     }
 }
 

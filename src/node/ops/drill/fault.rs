@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use holdfast_base::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
-use holdfast_store::metrics;
 use nix::sys::signal::Signal;
 use nix::unistd::Pid;
 use serde::Deserialize;
@@ -71,7 +70,7 @@ pub(super) async fn inject(
 ) -> Result<(), Problem> {
     let runtime = &ops.runtime;
     match *fault {
-        Fault::Hold => metrics::cluster().drill_end.set(unix_seconds(ops, duration)),
+        Fault::Hold => holdfast_metrics::cluster().drill_end.set(unix_seconds(ops, duration)),
         Fault::Clock { ahead_ms } => clock::shift(ahead_ms, duration),
         Fault::Freeze => {
             halt::begin(runtime, duration).await.map_err(|reason| conflict("no_freezing", reason))?
@@ -104,7 +103,7 @@ pub(super) fn clear_all(ops: &Ops) {
     holdfast_cluster::link::cut_off(Duration::ZERO);
     store::end();
     halt::end_stutter();
-    let end = &metrics::cluster().drill_end;
+    let end = &holdfast_metrics::cluster().drill_end;
     end.set(end.get().min(unix_seconds(ops, Duration::ZERO)));
 }
 

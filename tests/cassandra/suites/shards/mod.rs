@@ -100,13 +100,13 @@ fn measure_concurrent_fence_checks() {
             let pace = CheckPace { in_flight, ..CheckPace::default() };
             let (rate, p50, fence_checks) = harness::runtime().block_on(async {
                 let node = run.node_with(pace).await;
-                let before = holdfast_store::metrics::shard().fence_checks.get();
+                let before = holdfast_metrics::shard().fence_checks.get();
                 let sends =
                     (1..=customers).map(|number| sends(&node, run.session(number), Duration::from_secs(4)));
                 let mut took: Vec<_> =
                     futures_util::future::join_all(sends).await.into_iter().flatten().collect();
                 took.sort_unstable();
-                let fence_checks = holdfast_store::metrics::shard().fence_checks.get() - before;
+                let fence_checks = holdfast_metrics::shard().fence_checks.get() - before;
                 (took.len() / 4, took[took.len() / 2], fence_checks / 4)
             });
             eprintln!(

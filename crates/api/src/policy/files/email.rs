@@ -15,7 +15,6 @@ use holdfast_domain::session::event::{EMAIL_FILES, Notice};
 use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_store::metrics;
 
 use super::upload::{count, drain_body, plain_name, receive, uploaded};
 use super::{Admission, NewFile, store, text_for_staff};
@@ -224,7 +223,7 @@ impl Attached {
             self.discard().await;
         } else if is_shared == Some(true) {
             for upload in self.uploads {
-                metrics::files().taken.inc();
+                holdfast_metrics::files().taken.inc();
                 self.state.runtime.spawn(Box::pin(upload.keep(self.admission.rules.keep)));
             }
         }

@@ -16,7 +16,6 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::api::outbound::Download;
 use holdfast_shard_api::api::{BoxFuture, Principal, RequestError};
-use holdfast_store::metrics;
 
 use super::serve::short;
 use super::upload::{NewFile, Received, count, receive, submit_notice, uploaded};
@@ -107,7 +106,7 @@ async fn complete(
         state.sessions().page(file.principal.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
     let Some(event) = page.ok().and_then(|page| page.events.into_iter().next()) else { return Ok(()) };
     if uploaded(&event).is_some_and(|id| id.key == upload.copy.key) {
-        metrics::files().taken.inc();
+        holdfast_metrics::files().taken.inc();
         upload.keep(keep).await;
     } else if matches!(event.what, EventKind::AttachmentFailed(_)) && event.id.as_ref() == Some(&file.id) {
         upload.discard().await;

@@ -23,7 +23,6 @@ use holdfast_outbound::files::{Files, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_store::metrics;
 
 use super::masking::MaskingBuffer;
 use super::{Admission, contents, store};
@@ -119,7 +118,7 @@ async fn run(
         let taking = take(&own, &file, &admission, &mut body);
         let taken = announced(&own, (&file.principal, file.session, &file.id), taking).await;
         match &taken {
-            Ok(_) => metrics::files().taken.inc(),
+            Ok(_) => holdfast_metrics::files().taken.inc(),
             Err(problem) => count(problem),
         }
         let refused = taken.is_err();
@@ -162,7 +161,7 @@ pub(crate) async fn announced<T>(
 }
 
 pub(super) fn count(problem: &Problem) {
-    metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
+    holdfast_metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
 }
 
 /// Reads and discards the rest of a rejected body, for a limited time.
@@ -411,7 +410,7 @@ impl Scanned {
     fn away(&mut self, why: &ScannerAway) -> Result<(), Problem> {
         self.scan = None;
         tracing::warn!(error = %why, "the virus scanner is unavailable");
-        metrics::files().scanner_away.inc();
+        holdfast_metrics::files().scanner_away.inc();
         if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
     }
 
@@ -429,7 +428,7 @@ impl Scanned {
         let began = state.runtime.monotonic();
         let verdict = scan.verdict().await;
         let took = state.runtime.monotonic().saturating_sub(began);
-        metrics::files().scan_seconds.observe(took as f64 / 1e9);
+        holdfast_metrics::files().scan_seconds.observe(took as f64 / 1e9);
         match verdict {
             Ok(Verdict::Clean) => Ok(true),
             Ok(Verdict::Harmful(signature)) => {

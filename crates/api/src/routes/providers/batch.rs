@@ -8,7 +8,6 @@ use futures_util::stream::{self, StreamExt as _};
 use holdfast_channel_adapters::{Address, Context, InboundEvent, RawRequest, Response};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
-use holdfast_store::metrics;
 
 use crate::policy::ApiState;
 use crate::routes::staff::sessions::redact::remove_unsent_copies;
@@ -96,7 +95,7 @@ impl Post<'_> {
 
 pub(super) fn count(account: &Account, outcome: &str, events: usize) {
     if events > 0 {
-        metrics::messaging()
+        holdfast_metrics::messaging()
             .inbound
             .with_label_values(&[account.name.as_str(), outcome])
             .inc_by(events as u64);

@@ -13,7 +13,6 @@ use holdfast_channel_adapters::{BodyError, RawRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::setup::PROBE_BODY;
 use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
-use holdfast_store::metrics;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
@@ -63,7 +62,7 @@ pub(super) async fn handle(
         Err(Code::TooLarge) => "too_large",
         Err(_) => "unavailable",
     };
-    metrics::messaging().requests.with_label_values(&[name.as_str(), outcome]).inc();
+    holdfast_metrics::messaging().requests.with_label_values(&[name.as_str(), outcome]).inc();
     result
 }
 

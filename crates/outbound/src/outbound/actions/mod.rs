@@ -12,7 +12,6 @@ use holdfast_config::center::Center;
 use holdfast_config::center::integrations::Action;
 use holdfast_domain::session::event::CallOutcome;
 use holdfast_shard_api::api::outbound::ActionCall;
-use holdfast_store::metrics;
 use reqwest::ClientBuilder;
 use serde_json::{Value, json};
 
@@ -168,7 +167,7 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
         CallOutcome::Refused | CallOutcome::Withheld => "refused",
         CallOutcome::NotSent | CallOutcome::MaybeSent => "timeout",
     };
-    let histogram = metrics::shard().outside_seconds.with_label_values(&[receiver.as_str(), label]);
+    let histogram = holdfast_metrics::shard().outside_seconds.with_label_values(&[receiver.as_str(), label]);
     histogram.observe(shared.clock().saturating_sub(started).as_secs_f64());
     (outcome, result)
 }

@@ -10,7 +10,6 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Channel;
 use holdfast_runtime::Runtime;
-use holdfast_store::metrics;
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
@@ -273,14 +272,14 @@ pub fn is_expiring(channel: &Channel, now: Time) -> bool {
 }
 
 pub(super) fn report_disconnected(name: &str, is_disconnected: bool) {
-    let gauge = metrics::messaging().failing.with_label_values(&["channel", name, "disconnected"]);
+    let gauge = holdfast_metrics::messaging().failing.with_label_values(&["channel", name, "disconnected"]);
     gauge.set(i64::from(is_disconnected));
 }
 
 /// Updates the gauge of expiring credentials before each scrape.
 pub(super) fn report_expiry(channels: Weak<Channels>) {
     let reported = Mutex::new(BTreeSet::<String>::new());
-    metrics::before_scrape(move || {
+    holdfast_metrics::before_scrape(move || {
         let Some(channels) = channels.upgrade() else { return };
         let center = channels.router.center();
         let now = channels.runtime.now();
@@ -290,7 +289,7 @@ pub(super) fn report_expiry(channels: Weak<Channels>) {
         for name in reported.iter() {
             let is_due = center.configured_channel(name).is_some_and(|channel| is_expiring(channel, now));
             let labels = ["channel", name.as_str(), "credentials_expiring"];
-            metrics::messaging().failing.with_label_values(&labels).set(i64::from(is_due));
+            holdfast_metrics::messaging().failing.with_label_values(&labels).set(i64::from(is_due));
         }
     });
 }

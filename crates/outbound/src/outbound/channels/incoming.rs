@@ -13,7 +13,6 @@ use holdfast_shard_api::api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sen
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
-use holdfast_store::metrics;
 
 use super::activity::{ErrorSource, Topic, is_test_phrase};
 use super::send::{delivery_reason, outcome};
@@ -36,8 +35,9 @@ impl Channels {
         account: &Account,
         event: holdfast_channel_adapters::InboundEvent,
     ) -> Result<Option<SessionId>, RequestError> {
-        let count =
-            |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
+        let count = |outcome| {
+            holdfast_metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc()
+        };
         let mut event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
         if let holdfast_channel_adapters::InboundKind::Receipt(holdfast_channel_adapters::Receipt {
             correlation: id,

@@ -6,7 +6,6 @@ use holdfast_shard_api::api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
 };
 use holdfast_smpp::Segment;
-use holdfast_store::metrics;
 
 use super::activity::{ErrorSource, Topic};
 use super::outgoing::conversation_info;
@@ -38,7 +37,10 @@ impl Channels {
             Ok(holdfast_channel_adapters::Outcome::Sent { provider_id, await_receipt }) => {
                 self.activity.note(&account.name, Topic::Sent);
                 if account.config.is_paid() {
-                    metrics::messaging().billable.with_label_values(&[account.name.as_str()]).inc_by(billed);
+                    holdfast_metrics::messaging()
+                        .billable
+                        .with_label_values(&[account.name.as_str()])
+                        .inc_by(billed);
                 }
                 let await_receipt = await_receipt.is_some();
                 return Outcome::Sent(Sent { provider_id, fallback, more, await_receipt, ..Sent::default() });

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use holdfast_domain::session::event::{DeliveryReason, TargetKind};
 use holdfast_shard_api::api::messaging::delivery::{Deferral, Outcome};
-use holdfast_store::metrics;
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
@@ -124,7 +123,10 @@ impl Destination {
     }
 
     fn set_failing(&self, reason: &str, value: i64) {
-        metrics::messaging().failing.with_label_values(&[self.kind.label(), &self.name, reason]).set(value);
+        holdfast_metrics::messaging()
+            .failing
+            .with_label_values(&[self.kind.label(), &self.name, reason])
+            .set(value);
     }
 }
 

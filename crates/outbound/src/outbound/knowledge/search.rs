@@ -10,7 +10,6 @@ use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::{self, Hit, Index, Query, Scope};
 use holdfast_knowledge::vectors::{Vector, Vectors};
-use holdfast_store::metrics;
 
 use super::embeddings::{is_configured, prefixed};
 use super::{Error, blocking};
@@ -89,7 +88,7 @@ impl Library {
             None if is_configured(&self.center) => ("fallback", settings.keyword_threshold),
             None => ("keywords", settings.keyword_threshold),
         };
-        metrics::knowledge().article_searches.with_label_values(&[method]).inc();
+        holdfast_metrics::knowledge().article_searches.with_label_values(&[method]).inc();
         let (library, Search { scope, limit, .. }, text) = (self.clone(), search.clone(), text.to_owned());
         let rank = move || {
             let embedding = vector.as_ref().zip(library.vectors.as_deref());

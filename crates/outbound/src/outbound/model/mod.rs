@@ -14,7 +14,6 @@ use std::time::Duration;
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::Model;
 use holdfast_knowledge::vectors::Vector;
-use holdfast_store::metrics;
 use serde_json::{Value, json};
 
 use self::chat::History;
@@ -137,7 +136,7 @@ impl Client {
             );
         }
         let outcome = if result.is_ok() { "ok" } else { "failed" };
-        metrics::knowledge().model_requests.with_label_values(&[self.label, outcome]).inc();
+        holdfast_metrics::knowledge().model_requests.with_label_values(&[self.label, outcome]).inc();
         result
     }
 
@@ -148,7 +147,7 @@ impl Client {
             if path == chat::PATH { server.complete(body).await? } else { server.send(path, body).await? };
         for (kind, field) in [("input", "prompt_tokens"), ("output", "completion_tokens")] {
             let tokens = json["usage"][field].as_u64().unwrap_or_default();
-            metrics::knowledge().model_tokens.with_label_values(&[self.label, kind]).inc_by(tokens);
+            holdfast_metrics::knowledge().model_tokens.with_label_values(&[self.label, kind]).inc_by(tokens);
         }
         Ok(json)
     }

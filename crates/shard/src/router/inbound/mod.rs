@@ -72,7 +72,7 @@ for_node_routers!(impl ChannelInbox for Router {
             inbox.book.set_topic(event.facts.remove(holdfast_domain::session::email::TOPIC));
             let result = inbox.receive(event).await;
             let labels = [inbox.channel.as_str(), outcome(&result)];
-            holdfast_store::metrics::messaging().inbound.with_label_values(&labels).inc();
+            holdfast_metrics::messaging().inbound.with_label_values(&labels).inc();
             result
         })
     }

@@ -66,7 +66,7 @@ fn on_other_channels_only_a_new_message_ends_an_opt_out() {
 fn a_blocked_sender_is_dropped_and_counted_until_the_block_ends() {
     with_inbox(async |inbox| {
         let router = &inbox.node.router;
-        let counter = holdfast_store::metrics::messaging().inbound.with_label_values(&["wa", "blocked"]);
+        let counter = holdfast_metrics::messaging().inbound.with_label_values(&["wa", "blocked"]);
         let block = Block { until: inbox.now().plus(60_000), by: "agent:ann".into() };
         router.set_block("wa", &[format!("+{KIM}")], Some(block.clone())).await.unwrap();
         assert_eq!(router.address_flags("wa", KIM).await.unwrap().block, Some(block.clone()));

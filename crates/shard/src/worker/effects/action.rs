@@ -11,7 +11,6 @@ use holdfast_domain::session::{Head, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::outbound::ActionCall;
 use holdfast_shard_api::history::related::Relation;
-use holdfast_store::metrics;
 use holdfast_store::store::rows::ReadError;
 
 use super::delivery::report;
@@ -148,7 +147,7 @@ async fn has_unknown_elsewhere(services: &NodeServices, own: &Head) -> Result<bo
 /// Counts an action that has ended, and logs an unknown outcome.
 pub(crate) fn record_metrics(session: &Session, event: &ActionEvent) {
     let ActionStep::Ended { outcome, .. } = event.step else { return };
-    metrics::shard().actions.with_label_values(&[event.action.as_str(), outcome.name()]).inc();
+    holdfast_metrics::shard().actions.with_label_values(&[event.action.as_str(), outcome.name()]).inc();
     if outcome == ActionOutcome::Unknown {
         tracing::warn!(outside = event.action, session = %session.id(), "the outcome of an action is unknown");
     }

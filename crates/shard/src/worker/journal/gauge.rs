@@ -1,7 +1,7 @@
 //! Counts open and quarantined journals. A journal is removed from the counts when it is dropped, whether it
 //! was unloaded or its worker ended.
 
-use holdfast_store::metrics::{self, IntGauge};
+use holdfast_metrics::IntGauge;
 
 /// Counts one open journal until it is dropped.
 #[derive(Debug)]
@@ -13,7 +13,7 @@ pub(crate) struct OpenGauge {
 impl OpenGauge {
     /// Counts a journal in the process's metrics.
     pub(crate) fn new() -> Self {
-        let shard = metrics::shard();
+        let shard = holdfast_metrics::shard();
         Self::counted_in([shard.sessions_active.clone(), shard.sessions_quarantined.clone()])
     }
 

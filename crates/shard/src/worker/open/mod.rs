@@ -4,8 +4,6 @@
 mod list;
 mod replay;
 
-pub(super) use list::Relisting;
-
 use futures_util::future::Either;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
@@ -15,6 +13,7 @@ use holdfast_store::store::journal::adopt::{Read, Verdict, adopt};
 use holdfast_store::store::journal::claim;
 use holdfast_store::store::journal::window::{Part, Window};
 use holdfast_store::store::rows::{Batch, ReadError, Rows};
+pub(super) use list::Relisting;
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
 use super::{Completion, Key, Worker, shed};
@@ -69,7 +68,7 @@ impl Worker {
             return;
         }
         self.opening += 1;
-        holdfast_store::metrics::shard().opened_total.inc();
+        holdfast_metrics::shard().opened_total.inc();
         let rows = self.services.rows.clone();
         let recovery = self.services.recovery.clone();
         self.wait(async move {

@@ -85,9 +85,7 @@ fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<()
             #[cfg(test)]
             crate::tests::poison::panic_on(&event);
             session.apply(&event);
-            holdfast_store::metrics::shard()
-                .events_later
-                .inc_by(matches!(event.what, EventKind::Unknown(_)).into());
+            holdfast_metrics::shard().events_later.inc_by(matches!(event.what, EventKind::Unknown(_)).into());
             (Item::Session(Arc::new(event)), id_hash)
         }
         Machine::Agent(day, _) => {

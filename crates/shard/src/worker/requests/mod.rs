@@ -420,7 +420,7 @@ impl Worker {
                 self.report_overdue_bot(journal, now);
                 if let Ok(decision) = self.decide(journal, &Input::Clock, now) {
                     if !decision.drafts.is_empty() {
-                        holdfast_store::metrics::shard().timers_fired_total.inc();
+                        holdfast_metrics::shard().timers_fired_total.inc();
                     }
                     self.append_session(journal, decision.drafts, now);
                 }

@@ -11,7 +11,6 @@ use holdfast_runtime::paused::Clock;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob as _};
 use holdfast_statistics::export::{Location, NightlyExport};
-use holdfast_store::metrics;
 use holdfast_store::store::changes::ChangeState;
 use parking_lot::Mutex;
 
@@ -94,7 +93,7 @@ async fn export(world: &World, folder: &Arc<Folder>, is_done: impl Fn() -> bool)
 async fn the_nightly_export_catches_up_and_rewrites_only_changed_days() {
     let mut world = History::generate().await.world();
     let folder = Arc::<Folder>::default();
-    let age = || metrics::reports().export_age.get();
+    let age = || holdfast_metrics::reports().export_age.get();
     let is_current = || (1..60).contains(&age());
     let late = world.sessions()[0];
     world.views.lock().insert(late, View::Half);

@@ -12,7 +12,6 @@ use holdfast_runtime::paused::Clock;
 use holdfast_statistics::maintenance::{Check, CheckError, Days, Difference, RebuildError, request_rebuild};
 use holdfast_statistics::progress::day_revisions;
 use holdfast_statistics::stored::{StoredSummary, read_summary};
-use holdfast_store::metrics;
 use holdfast_store::store::changes::{ChangeState, RETENTION};
 use holdfast_store::store::journal::keys;
 use holdfast_store::store::journal::record::part_key;
@@ -151,7 +150,7 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
 
     // The history's zone is Berlin, where it is 02:00 at 01:00 UTC.
     let night = END.plus(70 * 60_000);
-    let repairs = metrics::reports().statistics_repairs.get();
+    let repairs = holdfast_metrics::reports().statistics_repairs.get();
     world.clock.skip(night.since(world.clock.now()) - 20_000);
     let task = world.start(2);
     world.catch_up().await;
@@ -159,7 +158,7 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     world.clock.until("the night", async || world.figures() == expected.figures()).await;
     assert!(world.clock.now() >= night);
     world.catch_up().await;
-    assert!(metrics::reports().statistics_repairs.get() > repairs);
+    assert!(holdfast_metrics::reports().statistics_repairs.get() > repairs);
     drop(task);
 
     let has_change =

@@ -15,7 +15,6 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, SpamStatus,
 };
-use holdfast_store::metrics;
 use jiff::Timestamp;
 use tokio::sync::RwLock;
 
@@ -333,7 +332,7 @@ impl<'a> Reader<'a> {
     ) -> Option<(Acknowledged, usize)> {
         for relay in relays {
             if self.channels.router.address_flags(self.name, relay).await.ok()?.block.is_some() {
-                metrics::messaging().inbound.with_label_values(&[self.name, "blocked"]).inc();
+                holdfast_metrics::messaging().inbound.with_label_values(&[self.name, "blocked"]).inc();
                 return Some((Acknowledged::Dropped(DropReason::Blocked), 0));
             }
         }
@@ -374,7 +373,7 @@ impl<'a> Reader<'a> {
 
     fn finish(&self, review: Option<Review>) -> Progress {
         if let Some(reason) = review {
-            metrics::messaging().count_email_review(self.name, reason.label());
+            holdfast_metrics::messaging().count_email_review(self.name, reason.label());
         }
         if let Some(reason) = review.filter(|reason| !matches!(reason, Review::Spam)) {
             tracing::warn!(
@@ -423,7 +422,7 @@ impl<'a> Reader<'a> {
     fn report_oldest(&self) {
         let waiting = self.emails.values().filter(|(_, progress)| !matches!(progress, Progress::Old));
         let oldest = waiting.map(|(arrived, _)| arrived.0 / 1_000).min();
-        metrics::messaging().set_oldest_email(self.name, oldest.unwrap_or(0));
+        holdfast_metrics::messaging().set_oldest_email(self.name, oldest.unwrap_or(0));
     }
 
     fn report_health(&mut self, fault: Option<&Reason>) {
@@ -453,7 +452,7 @@ impl Drop for Reader<'_> {
     /// Another node may read the mailbox from now on.
     fn drop(&mut self) {
         report_disconnected(self.name, false);
-        metrics::messaging().set_oldest_email(self.name, 0);
+        holdfast_metrics::messaging().set_oldest_email(self.name, 0);
     }
 }
 

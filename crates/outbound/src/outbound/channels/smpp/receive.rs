@@ -6,7 +6,6 @@ use std::time::Duration;
 use holdfast_channel_adapters::Reason;
 use holdfast_config::center::Center;
 use holdfast_smpp::{Inbox, Incoming, Listener, Unavailable};
-use holdfast_store::metrics;
 
 use super::rows::ChannelRows;
 use super::{adapter, configured, keys};
@@ -79,7 +78,7 @@ impl Listener for Receiver {
         if self.retry(STORE_TIMEOUT, || self.store(&incoming)).await {
             return Ok(());
         }
-        metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "failed"]).inc();
+        holdfast_metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "failed"]).inc();
         Err(Unavailable)
     }
 
@@ -91,7 +90,7 @@ impl Listener for Receiver {
 
     fn unreadable(&self) {
         tracing::warn!(outside = self.name, "rejected a truncated delivery from the SMS center");
-        metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "rejected"]).inc();
+        holdfast_metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "rejected"]).inc();
     }
 
     fn bind_changed(&self, state: Result<(), &Reason>) {

@@ -8,7 +8,7 @@ use holdfast_domain::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind,
 };
 use holdfast_domain::session::{Session, TargetState};
-use holdfast_store::metrics::{self, BacklogEntry};
+use holdfast_metrics::BacklogEntry;
 
 use super::Situation;
 use super::run::{Deliveries, Run};
@@ -49,8 +49,9 @@ impl PendingGauges {
             TargetKind::Push | TargetKind::Email => known.max(at.worker_time(not_before)),
         };
         let seconds = (since.moved(clock_offset).0 / 1_000).cast_signed();
-        let enter =
-            || (since, metrics::messaging().enter_backlog(target.kind.label(), &target.name, seconds));
+        let enter = || {
+            (since, holdfast_metrics::messaging().enter_backlog(target.kind.label(), &target.name, seconds))
+        };
         let (stored, entry) = self.0.entry(key).or_insert_with(enter);
         *stored = since;
         entry.set_since(seconds);
@@ -71,7 +72,7 @@ impl Worker {
 }
 
 pub(super) fn count(kind: TargetKind, name: &str, outcome: &str) {
-    metrics::messaging().deliveries.with_label_values(&[kind.label(), name, outcome]).inc();
+    holdfast_metrics::messaging().deliveries.with_label_values(&[kind.label(), name, outcome]).inc();
 }
 
 /// Counts a record before it is applied. Retries and a webhook's events are counted per attempt instead.
@@ -120,7 +121,7 @@ pub(crate) fn forget_removed_destinations(before: &Center, now: &Center) {
     for (kind, name) in removed.chain(webhooks.map(|name| (TargetKind::Webhook, name))) {
         for reason in ["circuit_open", "credentials_rejected"] {
             // The series exists only if the destination has ever failed in this way.
-            let _ = metrics::messaging().failing.remove_label_values(&[kind.label(), name, reason]);
+            let _ = holdfast_metrics::messaging().failing.remove_label_values(&[kind.label(), name, reason]);
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use prometheus::{IntCounterVec, Registry};
 
-use super::held::counters;
-use super::table;
+use crate::held::counters;
+use crate::table;
 
 /// The handles of those metrics.
 #[derive(Debug)]

@@ -2,8 +2,8 @@
 
 use prometheus::{IntCounter, IntGauge, IntGaugeVec, Registry};
 
-use super::held::{counter, gauge, gauges};
-use super::table;
+use crate::held::{counter, gauge, gauges};
+use crate::table;
 
 /// The values of the label `result` of the service level's waits.
 const RESULTS: [&str; 2] = ["in_time", "missed"];

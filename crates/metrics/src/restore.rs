@@ -2,8 +2,8 @@
 
 use prometheus::{IntCounter, IntGauge, IntGaugeVec, Registry};
 
-use super::held::{counter, gauge, gauges};
-use super::table;
+use crate::held::{counter, gauge, gauges};
+use crate::table;
 
 /// The handles of those metrics.
 #[derive(Debug)]

@@ -1,17 +1,18 @@
 //! The metrics of the API, shard workers, the embedded store, listeners and the process. This module also has
-//! the functions that register the metrics declared in [`super::table`].
+//! the functions that register the metrics declared in [`crate::table`].
 
 use std::time::Duration;
 
+use prometheus::core::Collector;
 use prometheus::{
     Counter, Histogram, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts,
-    Registry, core::Collector,
+    Registry,
 };
 
-use super::table::{self, Kind, Metric, PATIENCE, SECONDS};
+use crate::table::{self, Kind, Metric, PATIENCE, SECONDS};
 
-/// The API's metrics, which are updated through [`edge`](super::edge), [`sent`](super::sent),
-/// [`shed`](super::shed) and [`sockets`](super::sockets).
+/// The API's metrics, which are updated through [`edge`](crate::edge), [`sent`](crate::sent),
+/// [`shed`](crate::shed) and [`sockets`](crate::sockets).
 #[derive(Debug)]
 pub struct Edge {
     pub(super) requests: IntCounterVec,
@@ -96,7 +97,7 @@ pub struct Offers {
     pub withdrawn: IntCounter,
 }
 
-/// The metrics of the embedded store. A [`before_scrape`](super::before_scrape) callback copies their values
+/// The metrics of the embedded store. A [`before_scrape`](crate::before_scrape) callback copies their values
 /// from the store.
 #[derive(Debug)]
 pub struct Store {

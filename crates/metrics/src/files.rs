@@ -2,8 +2,8 @@
 
 use prometheus::{Histogram, IntCounter, IntCounterVec, Registry};
 
-use super::held::{counter, counters, histogram};
-use super::table;
+use crate::held::{counter, counters, histogram};
+use crate::table;
 
 /// The handles of the file metrics.
 #[derive(Debug)]

@@ -2,8 +2,8 @@
 
 use prometheus::{HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
-use super::held::{counter, counters, gauge, gauges, histograms};
-use super::table;
+use crate::held::{counter, counters, gauge, gauges, histograms};
+use crate::table;
 
 /// The handles of the cluster metrics. The values stay at zero on a single node.
 #[derive(Debug)]

@@ -3,9 +3,9 @@
 
 use prometheus::{IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
-use super::copied::Copied;
-use super::held::{counter, counters, gauge, gauges, kept};
-use super::table;
+use crate::copied::Copied;
+use crate::held::{counter, counters, gauge, gauges, kept};
+use crate::table;
 
 /// The handles of the Cassandra metrics. The values stay at zero with the embedded store.
 #[derive(Debug)]
@@ -86,7 +86,7 @@ impl Cassandra {
 
     /// Sets the request counter of one kind and outcome. The argument `now` is the store's own running total.
     pub fn requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
-        super::catch_up(&self.requests.with_label_values(&[kind, outcome]), now);
+        crate::catch_up(&self.requests.with_label_values(&[kind, outcome]), now);
     }
 
     /// Sets the result of one preflight check: 0 for ok, 1 for a warning and 2 for an error.

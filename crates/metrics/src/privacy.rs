@@ -2,8 +2,8 @@
 
 use prometheus::{IntCounter, IntCounterVec, IntGauge, Registry};
 
-use super::held::{counter, counters, gauge};
-use super::table;
+use crate::held::{counter, counters, gauge};
+use crate::table;
 
 /// The handles of those metrics. A gauge is 0 on a node that does not do the work.
 #[derive(Debug)]

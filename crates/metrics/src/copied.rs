@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 use prometheus::core::{Collector, Desc};
 use prometheus::proto::{Bucket, Histogram, LabelPair, Metric, MetricFamily, MetricType};
 
-use super::table::{self, SECONDS};
+use crate::table::{self, SECONDS};
 
 /// The count of each bucket (not cumulative, with the overflow bucket last), and the sum in seconds.
 type Counts = (Vec<u64>, f64);

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use prometheus::{IntCounterVec, IntGaugeVec, Registry};
 
-use super::backlog::{Backlog, BacklogEntry};
-use super::held::{counters, gauges};
-use super::table;
+use crate::backlog::{Backlog, BacklogEntry};
+use crate::held::{counters, gauges};
+use crate::table;
 
 /// The handles of the messaging metrics.
 #[derive(Debug)]

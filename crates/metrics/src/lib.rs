@@ -23,9 +23,6 @@ mod tests;
 
 use std::sync::LazyLock;
 
-use parking_lot::Mutex;
-use prometheus::{Encoder, IntCounter, Registry, TextEncoder};
-
 pub use backlog::BacklogEntry;
 pub use cassandra::Cassandra;
 pub use cluster::Cluster;
@@ -37,9 +34,11 @@ pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
 pub use knowledge::Knowledge;
 pub use messaging::Messaging;
 pub use page::page;
+use parking_lot::Mutex;
 pub use privacy::Privacy;
 /// Re-exported for code that updates a gauge from several places.
 pub use prometheus::IntGauge;
+use prometheus::{Encoder, IntCounter, Registry, TextEncoder};
 pub use reports::Reports;
 pub use restore::Restore;
 pub use sites::Sites;

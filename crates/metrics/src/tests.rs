@@ -1,7 +1,7 @@
 //! Tests that every declared metric is exported, and that its name follows the conventions.
 
-use super::table::{ALL, Kind};
 use super::*;
+use crate::table::{ALL, Kind};
 
 #[test]
 fn every_declared_metric_is_scraped() {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::table::{ALL, Kind, PATIENCE, SECONDS};
+use crate::table::{ALL, Kind, PATIENCE, SECONDS};
 
 /// The content of `docs/reference/metrics.md`.
 #[must_use]
@@ -11,7 +11,7 @@ pub fn page() -> String {
         "# Metrics\n\n\
          Prometheus metrics are served at `/metrics` on the ops listener, together with the standard `process_*`\n\
          metrics. Labels have few values, and never contain chat text, userdata, tokens or names of people.\n\n\
-         This page is generated from `crates/store/src/metrics/table.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
+         This page is generated from `crates/metrics/src/table.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
          | Name | Type | Labels | Unit | Description |\n|---|---|---|---|---|\n",
     );
     for metric in ALL {

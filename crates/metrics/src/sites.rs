@@ -2,8 +2,8 @@
 
 use prometheus::{IntGauge, IntGaugeVec, Registry};
 
-use super::held::{gauge, gauges};
-use super::table;
+use crate::held::{gauge, gauges};
+use crate::table;
 
 /// The handles of those metrics.
 #[derive(Debug)]

@@ -2,8 +2,8 @@
 
 use prometheus::{Histogram, IntCounter, IntGauge, Registry};
 
-use super::held::{counters, gauge, histogram};
-use super::table;
+use crate::held::{counters, gauge, histogram};
+use crate::table;
 
 /// The handles of the contact directory's metrics.
 #[derive(Debug)]

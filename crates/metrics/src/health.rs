@@ -2,8 +2,8 @@
 
 use prometheus::{IntGauge, Registry};
 
-use super::held::gauge;
-use super::table;
+use crate::held::gauge;
+use crate::table;
 
 /// The handles of those metrics.
 #[derive(Debug)]
