@@ -9,12 +9,12 @@ use holdfast_base::types::{Audience, PartyId, Seq, SessionId};
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_domain::stored;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{
     BoxFuture, Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter,
 };
-use holdfast_store::store::codec;
 use parking_lot::Mutex;
 
 use crate::insert::Insert;
@@ -70,7 +70,7 @@ async fn store(
     (event, followers): (Event, Vec<Mailbox>),
 ) -> Result<Receipt, RequestError> {
     let mut body = Vec::with_capacity(160);
-    codec::encode_event(&event, &mut body);
+    stored::encode_event(&event, &mut body);
     let stored = insert.store(&session.0, event.seq.0, &Bytes::from(body)).await;
     stored.map_err(|_| RequestError::Unknown)?;
     let receipt =

@@ -1,7 +1,7 @@
 //! Compare-and-set as a lightweight transaction. A node sends one at a time, and never retries it.
 
 use bytes::Bytes;
-use holdfast_store::store::rows::{Swap, Table, WriteError};
+use holdfast_store::rows::{Swap, Table, WriteError};
 use scylla::errors::ExecutionError;
 use scylla::response::query_result::QueryResult;
 use scylla::value::{CqlValue, Row};

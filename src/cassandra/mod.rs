@@ -23,7 +23,7 @@ use arc_swap::ArcSwapOption;
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_runtime::{Runtime, watch};
-use holdfast_store::store::rows::{
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection, fences,
 };

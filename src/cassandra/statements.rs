@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use futures_util::StreamExt as _;
-use futures_util::stream;
+use futures_util::{StreamExt as _, stream};
 use holdfast_base::limits;
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 use scylla::client::session::Session;
 use scylla::observability::history::HistoryListener;
 use scylla::statement::Consistency;

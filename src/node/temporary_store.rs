@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::rows::embedded::{Options, open};
+use holdfast_store::rows::Rows;
+use holdfast_store::rows::embedded::{Options, open};
 
 /// Opens an empty store in a temporary directory. Dropping the store deletes the directory.
 pub fn store() -> Arc<dyn Rows> {

@@ -8,8 +8,8 @@ use holdfast::cassandra::connect::{self, ConnectError};
 use holdfast::cassandra::options::{Credentials, Options, Tls};
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::contract::{put, whole};
-use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows as _, Table, WriteRejection};
+use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::{Batch, FenceKey, FenceState, Rows as _, Table, WriteRejection};
 
 use crate::{contact_points, keyspace};
 

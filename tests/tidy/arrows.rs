@@ -26,8 +26,8 @@ const NARROW: [(&str, &str); 8] = [
     ("crates/domain/src/contact/", "contact codec types text center"),
     ("crates/metrics/src/", "metrics"),
     // The stores and the protocol's rules know nothing of conversations.
-    ("crates/store/src/store/rows/", "store types limits"),
-    ("crates/store/src/store/journal/", "store types limits"),
+    ("crates/store/src/rows/", "store types limits"),
+    ("crates/store/src/journal/", "store types limits"),
     ("src/cassandra/", "cassandra store types limits runtime"),
 ];
 
@@ -148,9 +148,9 @@ fn an_upward_import_is_found() {
     let bad = [
         ("crates/domain/src/session/a.rs", "use crate::agent::X;\n"),
         ("crates/domain/src/agent/a.rs", "use crate::{types, limits};\n"),
-        ("crates/store/src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
-        ("crates/store/src/store/rows/a.rs", "use holdfast_domain::session::Event;\n"),
-        ("crates/store/src/store/rows/a.rs", "use holdfast_domain as chat;\n"),
+        ("crates/store/src/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
+        ("crates/store/src/rows/a.rs", "use holdfast_domain::session::Event;\n"),
+        ("crates/store/src/rows/a.rs", "use holdfast_domain as chat;\n"),
         ("src/cassandra/a.rs", "use holdfast_base::{masking, types};\n"),
         ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
         ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
@@ -174,7 +174,7 @@ fn an_upward_import_is_found() {
             "crates/shard/src/worker/b.rs",
             "use holdfast_shard_api::api::X;\nmod tests {\n    use crate::start::X;\n}\n",
         ),
-        ("crates/store/src/store/rows/a.rs", "use holdfast_base::types::Seq;\n"),
+        ("crates/store/src/rows/a.rs", "use holdfast_base::types::Seq;\n"),
         ("crates/api/src/policy/mod.rs", "use super::auth::X;\n"),
         ("crates/api/src/policy/files/a.rs", "use super::super::{live, routes};\n"),
         ("crates/domain/src/session/tests.rs", "use crate::stored::X;\n"),

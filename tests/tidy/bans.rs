@@ -10,7 +10,7 @@ const PURE: [&str; 7] = [
     "crates/config/src/flow/",
     "crates/routing/src/",
     "crates/config/src/center/",
-    "crates/store/src/store/journal/",
+    "crates/store/src/journal/",
 ];
 
 /// Names that the `PURE` modules must not use. Each name indicates I/O, a clock, randomness or a collection
@@ -36,8 +36,8 @@ const OWNED: [(&str, &[&str]); 7] = [
     // No server module may use `aead` directly. Use `holdfast_encryption::cipher` instead.
     ("aead::", &[]),
     ("hyper::", &["src/node/listeners/"]),
-    ("redb::", &["crates/store/src/store/rows/embedded/"]),
-    ("minicbor::", &["crates/base/src/codec/", "crates/store/src/store/"]),
+    ("redb::", &["crates/store/src/rows/embedded/"]),
+    ("minicbor::", &["crates/base/src/codec/", "crates/store/src/"]),
     (
         "reqwest::",
         &[
@@ -95,7 +95,7 @@ fn a_banned_word_is_found() {
     let bad = [
         ("crates/domain/src/session/a.rs", "use std::collections::HashMap;\n"),
         ("crates/config/src/flow/a.rs", "    let now = Instant::now();\n"),
-        ("crates/store/src/store/journal/a.rs", "pub async fn take() {}\n"),
+        ("crates/store/src/journal/a.rs", "pub async fn take() {}\n"),
         ("crates/domain/src/session/b.rs", "use minicbor::Encoder;\n"),
         ("crates/api/src/a.rs", "fn f(db: &redb::Database) {}\n"),
     ];
@@ -105,7 +105,7 @@ fn a_banned_word_is_found() {
     let good = [
         ("crates/domain/src/session/a.rs", "// a HashMap would have no order\nfn answers_instantly() {}\n"),
         ("crates/domain/src/session/tests/a.rs", "use std::collections::HashMap;\n"),
-        ("crates/store/src/store/rows/embedded/a.rs", "use redb::Database;\n"),
+        ("crates/store/src/rows/embedded/a.rs", "use redb::Database;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use holdfast_config::center::level::{FLOOR, NEWEST};
 use holdfast_config::center::{self, TableInfo};
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 use regex::Regex;
 
 use super::documents::generated::current;

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
+use holdfast_store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
 
 use crate::{Class, Entry};
 

@@ -21,12 +21,11 @@ mod query;
 mod queue;
 
 pub use entry::{Class, Entry, Event, Outcome};
+use holdfast_store::rows::{ReadError, WriteError};
 pub use log::{AuditLog, Change};
 pub use maintenance::{contains, expire, restore};
 pub use query::{Cursor, Filter, Page, SCANNED_PARTITIONS, SCANNED_ROWS, query};
 pub use queue::QUEUE_ENTRIES;
-
-use holdfast_store::store::rows::{ReadError, WriteError};
 
 /// Why the log was not read or written. A later attempt may succeed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::{Batch, Rows, WriteError};
+use holdfast_store::rows::{Batch, Rows, WriteError};
 use parking_lot::Mutex;
 
 use crate::layout::Position;

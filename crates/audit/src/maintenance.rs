@@ -1,7 +1,7 @@
 //! Deletes old entries, and restores exported ones. Both may be interrupted and repeated.
 
 use holdfast_base::types::Time;
-use holdfast_store::store::rows::{Batch, Mutation, Rows, Table};
+use holdfast_store::rows::{Batch, Mutation, Rows, Table};
 
 use crate::layout::{self, Position, position};
 use crate::log::BATCH_ENTRIES;

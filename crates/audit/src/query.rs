@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_store::store::rows::{ReadError, Row, Rows};
+use holdfast_store::rows::{ReadError, Row, Rows};
 
 use crate::layout::{self, Position, position};
 use crate::{Class, Entry};

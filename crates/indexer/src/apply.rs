@@ -8,8 +8,8 @@ use holdfast_config::center::Center;
 use holdfast_domain::contact::Item;
 use holdfast_search::{Document, Id, IndexError, Writer};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
-use holdfast_store::store::changes::{Change, ChangeState, Listed, Subject};
-use holdfast_store::store::contacts::{ContactReader, Hasher};
+use holdfast_store::changes::{Change, ChangeState, Listed, Subject};
+use holdfast_store::contacts::{ContactReader, Hasher};
 use parking_lot::Mutex;
 
 use crate::document::item_document;

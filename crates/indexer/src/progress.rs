@@ -1,7 +1,7 @@
 //! The indexer's position. Each commit stores it, so it never runs ahead of the documents.
 
 use holdfast_base::types::Time;
-use holdfast_store::store::changes::{FeedCursor, FeedScan, List, ListWalk};
+use holdfast_store::changes::{FeedCursor, FeedScan, List, ListWalk};
 use serde::{Deserialize, Serialize};
 
 const DAY: u64 = 86_400_000;

@@ -9,8 +9,8 @@ use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, SteadyClock, watch};
 use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::api::background::JournalSource;
-use holdfast_store::store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
+use holdfast_store::rows::ReadError;
 
 use crate::apply::{Applier, Batch, Job, Outcome};
 use crate::handle::{Options, Published, Shared};

@@ -2,7 +2,7 @@
 
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::history::related::{RELATED_MAX, RelatedError};
-use holdfast_store::store::rows::{ReadError, WriteError};
+use holdfast_store::rows::{ReadError, WriteError};
 
 /// Why an operation failed. Only [`Self::Unavailable`] leaves its outcome unknown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -9,9 +9,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_domain::contact::EntryId;
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Swap, Table};
+use holdfast_store::journal::keys::number;
+use holdfast_store::reading;
+use holdfast_store::rows::{Swap, Table};
 use tokio::sync::Mutex;
 
 use crate::rows::{ATTEMPTS, HOLDS, Hold, HoldChange, State, decode, encode};

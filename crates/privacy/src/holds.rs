@@ -9,8 +9,8 @@ use holdfast_domain::session::Head;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::erasure::Holds;
 use holdfast_shard_api::history::related::{Relation, Relative};
-use holdfast_store::store::erasure::{self, Marker};
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::erasure::{self, Marker};
+use holdfast_store::rows::ReadError;
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};

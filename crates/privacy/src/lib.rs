@@ -38,16 +38,15 @@ mod text;
 
 use std::sync::Arc;
 
+pub use contact_holds::ContactHolds;
+pub use error::PrivacyError;
 use futures_util::{StreamExt, stream};
+pub use hold_list::HoldCache;
 // `#[derive(Row)]` refers to `crate::codec`.
 use holdfast_base::codec;
 use holdfast_base::types::Time;
 use holdfast_shard_api::api::background::JournalSource;
-use holdfast_store::store::contacts::{ContactReader, Hasher};
-
-pub use contact_holds::ContactHolds;
-pub use error::PrivacyError;
-pub use hold_list::HoldCache;
+use holdfast_store::contacts::{ContactReader, Hasher};
 pub use job::{JobEvent, JobPorts, Originals, PrivacyJob};
 pub use orphaned_holds::ContactAdditions;
 pub use requests::{Restore, Restored};

@@ -8,8 +8,8 @@ use holdfast_domain::session::{Head, RecordState};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::history::related::{RelatedError, Relation, Relations, Relative};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::ReadError;
 
 use crate::{Privacy, Result};
 

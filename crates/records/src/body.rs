@@ -4,8 +4,8 @@ use bytes::Bytes;
 use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_domain::contact::{Link, Note, Profile};
-use holdfast_store::store::addresses::StoredFlags;
-use holdfast_store::store::erasure::Marker;
+use holdfast_store::addresses::StoredFlags;
+use holdfast_store::erasure::Marker;
 
 /// An archived conversation or working day.
 #[derive(Clone, Row)]

@@ -10,9 +10,7 @@ use holdfast_domain::agent::AgentDay;
 use holdfast_domain::agent::event::AgentEventKind;
 use holdfast_domain::session::event::{Event, EventKind, Notice};
 use holdfast_domain::session::{Phase, Session};
-use holdfast_store::store::codec::{
-    decode_agent_event, decode_event, encode_agent, encode_event, encode_session,
-};
+use holdfast_domain::stored::{decode_agent_event, decode_event, encode_agent, encode_event, encode_session};
 
 use crate::body::{JournalBody, StoredEvent};
 use crate::entry::{ENTRY_BYTES, Entry, Kind};

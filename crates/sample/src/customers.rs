@@ -7,8 +7,8 @@ use holdfast_base::types::{Previous, Time};
 use holdfast_domain::contact::{
     Contact, EntryId, Identification, Item, Link, Profile, SessionFacts, matching,
 };
-use holdfast_store::store::contacts::{Hasher, rows};
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::contacts::{Hasher, rows};
+use holdfast_store::rows::Mutation;
 
 use crate::configuration::UNIT;
 use crate::random::Random;

@@ -27,9 +27,8 @@ mod store;
 mod text;
 mod topics;
 
-use holdfast_store::store::rows::{ReadError, WriteError};
-
 pub use configuration::DEMO_CENTER;
+use holdfast_store::rows::{ReadError, WriteError};
 pub use morning::{INBOX_CENTER, fill_inbox};
 pub use plan::Plan;
 pub use store::{Filled, Progress, fill, is_present};

@@ -18,13 +18,13 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::{DecisionContext, Presence, Session, email};
+use holdfast_domain::stored::encode_event;
 use holdfast_shard_api::api::{Principal, StaffRouter};
-use holdfast_store::store::addresses::AddressBook;
-use holdfast_store::store::codec::encode_event;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, claim};
-use holdfast_store::store::rows::{Batch, Mutation, ReadError};
+use holdfast_store::addresses::AddressBook;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, claim};
+use holdfast_store::rows::{Batch, Mutation, ReadError};
 
 use crate::configuration::UNIT;
 use crate::plan::{DAY, MINUTE};

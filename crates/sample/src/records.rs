@@ -3,11 +3,11 @@
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::session::Session;
+use holdfast_domain::stored::{encode_agent, encode_head, encode_session};
 use holdfast_shard_api::history::records::{index_names, month as record_month};
-use holdfast_store::store::codec::{encode_agent, encode_head, encode_session};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::record::{self, Parts, RecordHead};
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::record::{self, Parts, RecordHead};
+use holdfast_store::rows::Mutation;
 
 /// The events of a journal that has not ended yet.
 pub(crate) struct Record {

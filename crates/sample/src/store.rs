@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, ReadError, Rows, Swap, Table, WriteError, WriteRejection};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, ReadError, Rows, Swap, Table, WriteError, WriteRejection};
 
 use crate::configuration::configuration;
 use crate::simulation::Simulation;

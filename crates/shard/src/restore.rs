@@ -6,16 +6,16 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_domain::stored;
 use holdfast_shard_api::api::place::shard_of_journal;
-use holdfast_store::store::codec;
-use holdfast_store::store::erasure::Inventory;
-use holdfast_store::store::journal::adopt::{Read, Verdict, adopt, epoch_of};
-use holdfast_store::store::journal::epoch_start::EpochStart;
-use holdfast_store::store::journal::record::part_key;
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, Unreadable, keys, lists};
-use holdfast_store::store::reading::{self, PartitionRows, Proof};
-use holdfast_store::store::rows::{
+use holdfast_store::erasure::Inventory;
+use holdfast_store::journal::adopt::{Read, Verdict, adopt, epoch_of};
+use holdfast_store::journal::epoch_start::EpochStart;
+use holdfast_store::journal::record::part_key;
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, Unreadable, keys, lists};
+use holdfast_store::reading::{self, PartitionRows, Proof};
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
@@ -166,15 +166,15 @@ impl Reconciler<'_> {
 
 fn event_time(id: &JournalId, seq: Seq, body: &[u8]) -> Option<Time> {
     match id {
-        JournalId::Session(_) => codec::decode_event(seq, body).ok().map(|event| event.at),
-        JournalId::Agent(..) => codec::decode_agent_event(seq, body).ok().map(|event| event.at),
+        JournalId::Session(_) => stored::decode_event(seq, body).ok().map(|event| event.at),
+        JournalId::Agent(..) => stored::decode_agent_event(seq, body).ok().map(|event| event.at),
     }
 }
 
 fn state_time(id: &JournalId, state: &[u8]) -> Option<Time> {
     match id {
-        JournalId::Session(_) => codec::decode_session(state).ok().map(|session| session.last_at()),
-        JournalId::Agent(..) => codec::decode_agent(state).ok().map(|day| day.last_at()),
+        JournalId::Session(_) => stored::decode_session(state).ok().map(|session| session.last_at()),
+        JournalId::Agent(..) => stored::decode_agent(state).ok().map(|day| day.last_at()),
     }
 }
 

@@ -11,8 +11,8 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_reports::Day;
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
-use holdfast_store::store::changes::FeedCursor;
-use holdfast_store::store::rows::{Mutation, ReadError, Rows, Table};
+use holdfast_store::changes::FeedCursor;
+use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use crate::maintenance::walk::{Purpose, Walk};
 use crate::rows::{Range, after};

@@ -8,9 +8,9 @@ use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use holdfast_reports::{Day, Quarter};
 use holdfast_shard_api::api::background::SourceError;
-use holdfast_store::store::changes::ChangeState;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::{Mutation, Rows, Table};
+use holdfast_store::changes::ChangeState;
+use holdfast_store::journal::keys;
+use holdfast_store::rows::{Mutation, Rows, Table};
 
 use crate::aggregate::Summary;
 use crate::rows::Range;

@@ -9,9 +9,9 @@ use holdfast_base::types::{JournalId, Time};
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
 use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_shard_api::api::background::SourceError;
-use holdfast_store::store::changes::ChangeState;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::{Mutation, Rows, Table};
+use holdfast_store::changes::ChangeState;
+use holdfast_store::journal::keys;
+use holdfast_store::rows::{Mutation, Rows, Table};
 
 use crate::rows::{Range, read_interval};
 use crate::stored::{StoredSummary, hash, read_summary};

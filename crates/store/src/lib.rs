@@ -1,10 +1,11 @@
-//! Storage, and the process's [`runtime`] and `metrics`. The runtime is the only source of time, randomness
-//! and tasks, so that a simulation can replace it.
+//! Storage, in two layers: [`rows`] is the interface to a database, and [`journal`] has the protocol's rules
+//! as pure functions. [`reading`] performs the reads that those rules need, and [`contract`] tests both
+//! layers together.
 //!
-//! It imports the layers up to `conversation`. Start at [`store::rows::Rows`], and then read
-//! [`store::journal`] beside `docs/protocol.md`.
+//! It imports the layers up to `domain`. Start at [`rows::Rows`], and then read [`journal`] beside
+//! `docs/protocol.md`.
 //!
-//! | Topic | Location in `store/` |
+//! | Topic | Location |
 //! |---|---|
 //! | The embedded store; damaged rows | `rows/embedded/`; `rows/damage.rs` |
 //! | What every store must do | `rows/contract/`, `contract/` |
@@ -14,7 +15,18 @@
 //! | What an erasure deletes | `erasure/` |
 //! | Restores and signing keys | `status.rs` |
 
-pub mod store;
+pub mod addresses;
+pub mod changes;
+pub mod cluster_rows;
+pub mod contacts;
+pub mod contract;
+pub mod erasure;
+pub mod journal;
+pub mod monthly;
+pub mod reading;
+pub mod revisions;
+pub mod rows;
+pub mod status;
 
 // The derive macros expand to `crate::codec`.
 use holdfast_base::codec;

@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering::{Acquire, Relaxed};
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_store::store::rows::FenceKey;
+use holdfast_store::rows::FenceKey;
 use scylla::observability::history::HistoryListener;
 
 use super::super::statements::Prepared;

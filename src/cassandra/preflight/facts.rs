@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_store::store::codec::cluster::Cluster;
+use holdfast_store::cluster_rows::Cluster;
 
 use crate::cassandra::schema::SchemaStatus;
 use crate::cassandra::schema::keyspace::Keyspace;

@@ -12,7 +12,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_runtime::oneshot;
-use holdfast_store::store::rows::{Page, Row, Slice, Table};
+use holdfast_store::rows::{Page, Row, Slice, Table};
 
 use super::{Collector, fault};
 use crate::cassandra::stats::Kind;

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::limits;
-use holdfast_store::store::rows::{FenceKey, FenceState, Page, ReadError, Row, Slice, Table, fences};
+use holdfast_store::rows::{FenceKey, FenceState, Page, ReadError, Row, Slice, Table, fences};
 use scylla::errors::ExecutionError;
 use scylla::response::{PagingState, PagingStateResponse};
 use scylla::statement::Consistency;

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_base::limits::{CASSANDRA_PAGE_BYTES, CASSANDRA_PAGE_ROWS};
-use holdfast_store::store::rows::contract::{row, whole};
-use holdfast_store::store::rows::{Slice, Table};
+use holdfast_store::rows::contract::{row, whole};
+use holdfast_store::rows::{Slice, Table};
 
 use super::super::read::Collector;
 

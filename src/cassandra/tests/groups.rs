@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_base::limits::{CASSANDRA_BATCH_BYTES, CASSANDRA_BATCH_ROWS};
-use holdfast_store::store::rows::contract::{delete_at, put};
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::rows::contract::{delete_at, put};
+use holdfast_store::rows::{Mutation, Table};
 
 use super::super::write::group::{split, weigh};
 

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use holdfast_base::limits::{CASSANDRA_BATCH_ROWS, CASSANDRA_TOGETHER_BYTES, CASSANDRA_TOGETHER_LANES};
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::contract::put;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::contract::put;
 use proptest::prelude::*;
 
 use super::super::write::Item;

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_base::limits::{CASSANDRA_COMPANY, CASSANDRA_OPENING_REQUESTS};
-use holdfast_store::store::rows::contract::whole;
-use holdfast_store::store::rows::{Slice, Table};
+use holdfast_store::rows::contract::whole;
+use holdfast_store::rows::{Slice, Table};
 
 use super::super::read::combined::{Shape, Waiting};
 

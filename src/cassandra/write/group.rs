@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::limits;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::rows::{Mutation, Table};
 
 /// A partition of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering::AcqRel;
 use std::time::Duration;
 
 use holdfast_runtime::oneshot;
-use holdfast_store::store::rows::{Mutation, WriteError};
+use holdfast_store::rows::{Mutation, WriteError};
 use parking_lot::Mutex;
 
 use self::group::PartitionWrites;

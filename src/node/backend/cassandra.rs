@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 use scylla::client::session::Session;
 

@@ -7,8 +7,8 @@ use holdfast_base::limits;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
-use holdfast_store::store::rows::BoxFuture;
-use holdfast_store::store::rows::embedded::{self, Embedded, Options};
+use holdfast_store::rows::BoxFuture;
+use holdfast_store::rows::embedded::{self, Embedded, Options};
 
 use super::super::config::Settings;
 use super::super::ops::drill::store::FaultyStore;

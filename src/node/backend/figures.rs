@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::store::rows::embedded::Stats;
+use holdfast_store::rows::embedded::Stats;
 
 use crate::cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
 

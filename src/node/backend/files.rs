@@ -11,7 +11,7 @@ use holdfast_outbound::files::retrying_store::RetryingStore;
 use holdfast_outbound::files::scanner::{Daemon, Scanner};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::background::erasure::Holds;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::super::config::{FilesAt, Settings};
 use crate::node::encryption::Keys;

@@ -42,7 +42,7 @@ use holdfast_runtime::Runtime;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
-use holdfast_store::store::rows::{BoxFuture, Rows};
+use holdfast_store::rows::{BoxFuture, Rows};
 
 use super::assembly::{Build, BuiltBackend, Peering, Within};
 use super::cli::demo::Initial;

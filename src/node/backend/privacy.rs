@@ -11,7 +11,7 @@ use holdfast_privacy::api::{ErasureStatus, RetentionPass};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, PrivacyJob};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::Finalizer;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::rewrite::Rewriter;
 use crate::node::logs;

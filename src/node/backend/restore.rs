@@ -29,8 +29,8 @@ use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, Principal, RequestError, StaffRouter};
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
+use holdfast_store::rows::Rows;
+use holdfast_store::status::{Phase, StatusCell, StoreStatus};
 use rustix::fs::Access;
 
 use super::{replica, unprepared, upgrade};

@@ -7,7 +7,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use holdfast_base::types::Time;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::embedded::Embedded;
+use holdfast_store::rows::embedded::Embedded;
 
 use super::embedded::run_blocking;
 

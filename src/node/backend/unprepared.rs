@@ -7,8 +7,8 @@ use anyhow::{Context as _, anyhow};
 use holdfast_outbound::decisions::{DecisionLog, Location, is_store_behind, last_served};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::rows::Rows;
+use holdfast_store::status::StoreStatus;
 
 use super::restore::{existing_location, is_replicated};
 use crate::node::config::Settings;

@@ -9,7 +9,7 @@ use holdfast_outbound::decisions::DecisionLog;
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_shard_api::config::upgrade::{Upgrade, UpgradeError};
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::status::StatusCell;
 
 use crate::node::config::StoreKind;
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation::{self, Change};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 
 use crate::cassandra::Cassandra;

@@ -13,8 +13,8 @@ use holdfast_base::limits;
 use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
 use holdfast_encryption::rows::{Encrypted, MARKER, RowCipher};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::codec::cluster::{self, Cluster};
-use holdfast_store::store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
+use holdfast_store::cluster_rows::{self, Cluster};
+use holdfast_store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
 
 pub(super) use self::source::{KeySource, read_key_file};
 use super::config::{Encryption, Settings, StoreKind};
@@ -150,7 +150,7 @@ pub(super) async fn open_unfinished(
 
 /// The cluster row's stored value.
 pub(super) async fn cluster_row(store: &dyn Rows) -> Result<Option<Bytes>, KeyError> {
-    value(store.read(slice(cluster::KEY)).await)
+    value(store.read(slice(cluster_rows::KEY)).await)
 }
 
 /// Checks the settings against the stored values of the cluster row and the key row.
@@ -185,7 +185,8 @@ pub(super) async fn unlock(
     let (data_key, used) = source.unlock(&row).await?;
     let keys = Keys { data_key, used, row, stored };
     if let Some(value) = cluster {
-        let decrypted = keys.cipher().decrypt((Table::Cluster, cluster::KEY.0, cluster::KEY.1), &value);
+        let decrypted =
+            keys.cipher().decrypt((Table::Cluster, cluster_rows::KEY.0, cluster_rows::KEY.1), &value);
         decrypted.map_err(|error| KeyError::Damaged(error.0))?;
     }
     Ok(Some(keys))

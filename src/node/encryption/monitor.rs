@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_encryption::keys::ROW_KEY;
 use holdfast_runtime::{Runtime, oneshot};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::{slice, unlock, value};
 use crate::node::config::Encryption;

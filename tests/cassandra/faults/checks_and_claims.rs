@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-use holdfast_store::store::rows::{FenceKey, FenceState, Rows, Swap, Table, WriteError, fences};
+use holdfast_store::rows::{FenceKey, FenceState, Rows, Swap, Table, WriteError, fences};
 
 use super::fixture::{Fixture, of_claims, of_reads, promised};
 use crate::proxy::{Action, Fault, On};

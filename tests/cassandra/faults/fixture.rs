@@ -8,8 +8,8 @@ use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::limits;
 use holdfast_runtime::{Runtime, SystemRuntime};
-use holdfast_store::store::rows::contract::whole;
-use holdfast_store::store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};
+use holdfast_store::rows::contract::whole;
+use holdfast_store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};
 
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
 use crate::{contact_points, keyspace};

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-use holdfast_store::store::rows::contract::{put, row, whole};
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::rows::contract::{put, row, whole};
+use holdfast_store::rows::{Rows, Table};
 
 use super::fixture::{Fixture, promised, write};
 use crate::proxy::{Action, On, Shuffle};

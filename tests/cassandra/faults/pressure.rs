@@ -7,8 +7,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::{join, join_all};
 use holdfast_base::limits;
-use holdfast_store::store::rows::contract::put;
-use holdfast_store::store::rows::{Batch, Rows, Table, WriteError, WriteRejection};
+use holdfast_store::rows::contract::put;
+use holdfast_store::rows::{Batch, Rows, Table, WriteError, WriteRejection};
 use tokio::time::Instant;
 
 use super::fixture::{Fixture, in_time, write};

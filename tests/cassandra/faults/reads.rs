@@ -4,8 +4,8 @@
 use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_base::limits;
-use holdfast_store::store::rows::contract::{put, whole};
-use holdfast_store::store::rows::{Rows, Slice, Table};
+use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::{Rows, Slice, Table};
 
 use super::fixture::{Fixture, in_time, of_reads, promised, write};
 use crate::proxy::{Action, Fault, On};

@@ -3,8 +3,8 @@
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-use holdfast_store::store::rows::contract::put;
-use holdfast_store::store::rows::{Table, WriteError};
+use holdfast_store::rows::contract::put;
+use holdfast_store::rows::{Table, WriteError};
 
 use super::fixture::{Fixture, in_time, write};
 use crate::proxy::{Action, Hits, On};

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-use holdfast_store::store::rows::contract::{delete_at, put, put_at};
-use holdfast_store::store::rows::{FenceKey, Mutation, Table, WriteError, fences};
+use holdfast_store::rows::contract::{delete_at, put, put_at};
+use holdfast_store::rows::{FenceKey, Mutation, Table, WriteError, fences};
 
 use super::fixture::{Fixture, of_writes, write};
 use crate::proxy::{Action, Fault, Late, On};

@@ -7,8 +7,8 @@ use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::limits;
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::contract::{put, whole};
-use holdfast_store::store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
+use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};
 
 use super::wire::Wire;
 use crate::{contact_points, keyspace};

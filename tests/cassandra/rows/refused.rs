@@ -7,8 +7,8 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::contract::{put, whole};
-use holdfast_store::store::rows::{Batch, Rows, Slice, Table};
+use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::{Batch, Rows, Slice, Table};
 
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
 use crate::{contact_points, keyspace};

@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::contract::{self, Fixture};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::contract::{self, Fixture};
+use holdfast_store::rows::Rows;
 
 use crate::{contact_points, keyspace};
 

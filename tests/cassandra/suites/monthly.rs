@@ -4,10 +4,10 @@ use bytes::Bytes;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::journal::record::{index, index_key, index_partition};
-use holdfast_store::store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
-use holdfast_store::store::rows::contract::whole;
-use holdfast_store::store::rows::{Batch, Rows, Slice, Table};
+use holdfast_store::journal::record::{index, index_key, index_partition};
+use holdfast_store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
+use holdfast_store::rows::contract::whole;
+use holdfast_store::rows::{Batch, Rows, Slice, Table};
 
 use crate::{contact_points, keyspace};
 

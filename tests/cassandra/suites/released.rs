@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 use holdfast::cassandra::statements::columns;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::VersionRow;
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 use serde_json::json;
 
 use self::story::{

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use futures_util::TryStreamExt as _;
 use holdfast::cassandra::statements::columns;
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 
 use super::backup::story::{closed_chat, erase, get, hold};
 use super::documents::store;

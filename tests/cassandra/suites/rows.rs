@@ -4,8 +4,8 @@ use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::contract::{self, Fixture};
-use holdfast_store::store::rows::{Batch, Table};
+use holdfast_store::rows::contract::{self, Fixture};
+use holdfast_store::rows::{Batch, Table};
 
 use crate::{contact_points, keyspace};
 

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::rows::Mutation;
 
 /// An in-flight write. Clones share their delivery state.
 #[derive(Clone, Debug)]

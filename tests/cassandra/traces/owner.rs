@@ -6,14 +6,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use holdfast_base::types::Seq;
-use holdfast_store::store::journal::adopt::{self, Adopted, Read, Verdict};
-use holdfast_store::store::journal::checkpoint::Checkpoint;
-use holdfast_store::store::journal::epoch_start::{Chain, EpochStart};
-use holdfast_store::store::journal::lists::{ListClock, ListPosition};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::window::{Part, publishable};
-use holdfast_store::store::journal::{Epoch, claim, keys, record};
-use holdfast_store::store::rows::{FenceKey, FenceState, Mutation, Row, Table};
+use holdfast_store::journal::adopt::{self, Adopted, Read, Verdict};
+use holdfast_store::journal::checkpoint::Checkpoint;
+use holdfast_store::journal::epoch_start::{Chain, EpochStart};
+use holdfast_store::journal::lists::{ListClock, ListPosition};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::window::{Part, publishable};
+use holdfast_store::journal::{Epoch, claim, keys, record};
+use holdfast_store::rows::{FenceKey, FenceState, Mutation, Row, Table};
 
 use super::flight::Flight;
 use super::testbed::{Pair, Play};

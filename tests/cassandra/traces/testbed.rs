@@ -13,11 +13,9 @@ use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{self, Cassandra};
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_runtime::{SystemRuntime, oneshot};
-use holdfast_store::store::journal::lists::{self, ListPosition};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, ReadError, Row, Rows, Table, fences,
-};
+use holdfast_store::journal::lists::{self, ListPosition};
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, FenceKey, FenceState, Mutation, ReadError, Row, Rows, Table, fences};
 use tokio::sync::Semaphore;
 
 use super::flight::Flight;

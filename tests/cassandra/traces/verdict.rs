@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use holdfast_store::store::journal::{Epoch, window};
+use holdfast_store::journal::{Epoch, window};
 
 use super::owner::Known;
 

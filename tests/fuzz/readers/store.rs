@@ -10,26 +10,26 @@ use holdfast_domain::agent::{AgentDay, DevicePresence};
 use holdfast_domain::contact::{Item, Link, Note, Profile};
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{DecisionContext, Presence, Session};
-use holdfast_reports::{IntervalRow, Vector};
-use holdfast_store::store::codec::cluster::Cluster;
-use holdfast_store::store::codec::{
+use holdfast_domain::stored::{
     decode_agent, decode_agent_event, decode_event, decode_head, decode_session, encode_agent,
     encode_agent_event, encode_event, encode_head, encode_session,
 };
-use holdfast_store::store::contacts::rows::decode;
-use holdfast_store::store::journal::checkpoint::Checkpoint;
-use holdfast_store::store::journal::epoch_start::EpochStart;
-use holdfast_store::store::journal::record::{RecordHead, parse_index_key, read_part};
-use holdfast_store::store::journal::row::{Stored, WriterState};
-use holdfast_store::store::journal::{keys, lists};
-use holdfast_store::store::rows::fences;
+use holdfast_reports::{IntervalRow, Vector};
+use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::contacts::rows::decode;
+use holdfast_store::journal::checkpoint::Checkpoint;
+use holdfast_store::journal::epoch_start::EpochStart;
+use holdfast_store::journal::record::{RecordHead, parse_index_key, read_part};
+use holdfast_store::journal::row::{Stored, WriterState};
+use holdfast_store::journal::{keys, lists};
+use holdfast_store::rows::fences;
 
 use super::{Reader, same, several};
 
 pub const READERS: [(&str, Reader); 14] = [
     ("privacy-rows", holdfast_privacy::fuzz_row),
     ("store-status", |bytes| {
-        use holdfast_store::store::status::StoreStatus;
+        use holdfast_store::status::StoreStatus;
         if let Ok(status) = StoreStatus::from_bytes(bytes) {
             assert!(StoreStatus::from_bytes(&status.to_bytes()).is_ok_and(|again| again == status));
         }

@@ -7,7 +7,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::contact::{IdentifierKind, Reading};
 use holdfast_reports::local::{Period, Zone};
 use holdfast_search::{Hit, excerpts};
-use holdfast_store::store::contacts::HistoryCursor;
+use holdfast_store::contacts::HistoryCursor;
 use holdfast_text::masking::{Masks, known_names};
 
 use super::Reader;

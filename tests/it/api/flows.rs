@@ -1,7 +1,7 @@
 //! Flows as clients and operators see them: surveys after the close, translated greetings, failing templates.
 
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Rows as _, Table};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Rows as _, Table};
 use serde_json::json;
 
 use crate::support::customer::texts;

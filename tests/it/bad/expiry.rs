@@ -2,9 +2,9 @@
 
 use holdfast_api::auth::token::{Claim, Signer};
 use holdfast_base::types::{PartyId, SessionId, Time};
-use holdfast_store::store::codec::cluster::Cluster;
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Rows as _, Slice, Table};
+use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Rows as _, Slice, Table};
 use serde_json::json;
 
 use super::input::refused;

@@ -27,7 +27,7 @@ use holdfast_shard_api::api::outbound::NoOutbound;
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::{Finalizer, MaintenanceTask, ServiceLevelMetrics};
-use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::doubles::{FaultyRows, Memory};
 use parking_lot::Mutex;
 use tempfile::TempDir;
 

@@ -3,12 +3,12 @@
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_domain::session::{Head, RecordState, Session};
+use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::api::background::import::RecordImport;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::history::records::month as record_month;
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::journal::record;
-use holdfast_store::store::rows::Table;
+use holdfast_store::journal::record;
+use holdfast_store::rows::Table;
 use serde_json::Value;
 
 use super::cluster::{Cluster, START};

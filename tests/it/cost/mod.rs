@@ -17,7 +17,7 @@ use axum::body::Body;
 use axum::http::Request;
 use futures_util::future::join_all;
 use holdfast_runtime::{Runtime as _, SystemRuntime};
-use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
+use holdfast_store::rows::{BoxFuture, Mutation, Table};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_runtime::Runtime as _;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::rows::{Mutation, Table};
 
 use super::NEWEST;
 use super::cluster::{Cluster, START};

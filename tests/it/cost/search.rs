@@ -2,7 +2,7 @@
 
 use holdfast_indexer::{Kind, Search, Status, parse_query};
 use holdfast_search::Request;
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 
 use super::cluster::{Cluster, Member, VOTERS};
 use super::{Cost, NEWEST};

@@ -1,7 +1,7 @@
 //! Behavior that takes minutes of simulated time.
 
 use holdfast_runtime::Runtime as _;
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::status::StoreStatus;
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;

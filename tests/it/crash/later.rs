@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, claim};
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Batch, Rows};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, claim};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Batch, Rows};
 
 use super::super::support::customer::texts;
 use super::super::support::{Customer, Node};

@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, claim, keys};
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Batch, Mutation, Rows, Table};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, claim, keys};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Batch, Mutation, Rows, Table};
 
 use super::super::support::customer::texts;
 use super::super::support::http::http_request;

@@ -4,10 +4,10 @@ use std::fs;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::contract::{put_at, whole};
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Batch, Rows, Table};
+use holdfast_store::journal::keys;
+use holdfast_store::rows::contract::{put_at, whole};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Batch, Rows, Table};
 
 use super::encrypted;
 use super::formats::flipped;

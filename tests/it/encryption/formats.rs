@@ -9,11 +9,11 @@ use holdfast_encryption::cipher::NonceCipher;
 use holdfast_encryption::files::{FileCipher, STORED_CHUNK_BYTES};
 use holdfast_encryption::keys::{KeyRow, WrappedKey};
 use holdfast_encryption::rows::{Encrypted, RowCipher, SMS_CURSOR};
-use holdfast_store::store::contract::{self as journal_contract, sizes, takeovers};
-use holdfast_store::store::rows::contract::{self, Fixture, put, put_at, row, whole};
-use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::contract::{self as journal_contract, sizes, takeovers};
+use holdfast_store::rows::contract::{self, Fixture, put, put_at, row, whole};
+use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Rows, Table};
 
 use super::key;
 

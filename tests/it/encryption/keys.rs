@@ -5,9 +5,9 @@ use std::future::ready;
 use std::os::unix::fs::PermissionsExt as _;
 
 use bytes::Bytes;
-use holdfast_store::store::rows::contract::{put, whole};
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Batch, Mutation, Row, Rows as _, Table};
+use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Batch, Mutation, Row, Rows as _, Table};
 use holdfast_testkit::node::Node as Process;
 
 use super::{configure, encrypted, key};

@@ -5,8 +5,8 @@ use std::future::ready;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use holdfast_store::store::rows::embedded::{self, Options, ReadOnlyStore};
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
+use holdfast_store::rows::embedded::{self, Options, ReadOnlyStore};
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Table};
 use serde_json::json;
 
 use super::encrypted;

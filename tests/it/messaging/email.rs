@@ -10,9 +10,9 @@ use holdfast_domain::session::event::{
     SessionInit, StepState, TargetId, TargetKind,
 };
 use holdfast_domain::session::{Session, email};
+use holdfast_domain::stored::{decode_event, decode_session, encode_session};
 use holdfast_mail::{ReplyToken, ServiceHash, Thread, TokenKey};
-use holdfast_store::store::addresses::{AutomaticEmail, StoredFlags};
-use holdfast_store::store::codec::{decode_event, decode_session, encode_session};
+use holdfast_store::addresses::{AutomaticEmail, StoredFlags};
 
 fn golden(name: &str) -> Vec<u8> {
     let lines = std::fs::read_to_string("tests/golden/email_v1.hex").expect("the golden file");

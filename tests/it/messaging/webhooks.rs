@@ -9,8 +9,8 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use holdfast_api::http::Surface;
 use holdfast_base::types::Seq;
 use holdfast_config::center::integrations::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
+use holdfast_domain::stored::decode_event;
 use holdfast_outbound::json::event::EventJson;
-use holdfast_store::store::codec::decode_event;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 

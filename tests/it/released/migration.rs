@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use bytes::Bytes;
 use holdfast_config::center::version::VersionRow;
 use holdfast_shard_api::config::versions::{self, KIND};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Rows as _, Table};
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Rows as _, Table};
 use serde_json::{Value, json};
 
 use super::story::{extract, kept, log_beside, plan, read, releases, restore, store_command};

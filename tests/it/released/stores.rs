@@ -5,10 +5,10 @@ use std::future::ready;
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::reading;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::status::StoreStatus;
 use serde_json::json;
 
 use super::story::{

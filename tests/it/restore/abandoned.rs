@@ -3,7 +3,7 @@
 use std::fs;
 
 use holdfast_outbound::decisions::is_log_row;
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use serde_json::json;
 
 use super::log::all_logged;

@@ -4,8 +4,8 @@ use holdfast_api::auth::token::{Claim, Purpose, Signer};
 use holdfast_base::types::{PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 
 use super::command;
 use crate::support::{Agent, Customer, Node};

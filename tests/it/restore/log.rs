@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, StatusCode};
 use axum::routing;
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use parking_lot::Mutex;
 use serde_json::json;
 

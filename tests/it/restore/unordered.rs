@@ -9,9 +9,9 @@ use holdfast_base::types::{JournalId, Time};
 use holdfast_runtime::Runtime as _;
 use holdfast_runtime::paused::Clock;
 use holdfast_shard::restore::{Reconciler, journal_of};
-use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
-use holdfast_store::store::rows::{Mutation, Rows, Table};
-use holdfast_store::store::status::{StatusCell, StoreStatus};
+use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::{Mutation, Rows, Table};
+use holdfast_store::status::{StatusCell, StoreStatus};
 use serde_json::{Value, json};
 
 use super::story::{chat, hold, text};

@@ -2,10 +2,10 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::part_key;
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::part_key;
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Table};
 
 use super::command;
 use super::story::{chat, closed_chat, erase};

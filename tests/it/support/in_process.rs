@@ -10,7 +10,7 @@ use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::{LocalSettings, Options, Shards};
 use holdfast_shard_api::api::outbound::NoOutbound;
-use holdfast_store::store::rows::{Rows, embedded};
+use holdfast_store::rows::{Rows, embedded};
 use tempfile::TempDir;
 
 /// Four shards on an empty embedded store.

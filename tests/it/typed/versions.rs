@@ -1,7 +1,7 @@
 //! Large configurations and earlier versions.
 
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Rows as _, Table};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Rows as _, Table};
 
 use crate::support::Node;
 use crate::support::http::http_request;

@@ -17,7 +17,7 @@ use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
 use holdfast_outbound::json::errors::Code;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
+use holdfast_store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 
 use super::grant::{Grant, Holder};
 use super::renewal::Renewal;

@@ -8,7 +8,7 @@ use holdfast_domain::session::{Head, Rejection};
 use holdfast_outbound::decisions::Decision;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
-use holdfast_store::store::addresses::Block;
+use holdfast_store::addresses::Block;
 
 use super::contacts::errors::unavailable;
 use super::conversation::own_summary;

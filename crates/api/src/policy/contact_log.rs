@@ -12,8 +12,8 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::background::supplied::supplied_by;
 use holdfast_shard_api::api::contacts::DirectoryError;
-use holdfast_store::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::contacts::{Hasher, HistoryEntry, HistoryQuery};
+use holdfast_store::rows::ReadError;
 
 use super::ApiState;
 use super::contacts::errors::{problem, unavailable};

@@ -30,7 +30,7 @@ use holdfast_shard_api::history::fingerprints::{Fingerprint, Fingerprints};
 use holdfast_shard_api::history::redaction::unlist_redacted;
 use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_statistics::aggregate::Breakdown;
-use holdfast_store::store::addresses::AddressFlags;
+use holdfast_store::addresses::AddressFlags;
 
 use super::audit::{EVENTS_READ, outcome};
 use super::contacts::errors::problem;

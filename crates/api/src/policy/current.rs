@@ -10,7 +10,7 @@ use holdfast_domain::contact::Policy;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
-use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::ApiState;
 use super::contacts::errors::unavailable;

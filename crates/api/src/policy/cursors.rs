@@ -3,7 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_encryption::cipher::NonceCipher;
-use holdfast_store::store::contacts::Hasher;
+use holdfast_store::contacts::Hasher;
 
 const CURSOR_BYTES_MAX: usize = 1_024;
 

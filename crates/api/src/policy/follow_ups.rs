@@ -12,8 +12,8 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
 use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
 use holdfast_shard_api::history::threads::following as thread_following;
-use holdfast_store::store::addresses::AddressFlags;
-use holdfast_store::store::contacts::Hasher;
+use holdfast_store::addresses::AddressFlags;
+use holdfast_store::contacts::Hasher;
 
 use super::audit::outcome;
 use super::contacts::errors::unavailable;

@@ -9,7 +9,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::overview::{SessionFilter, SessionOverview};
 use holdfast_shard_api::api::parking::{Paging, Selection, UnitList};
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
-use holdfast_store::store::contacts::Hasher;
+use holdfast_store::contacts::Hasher;
 
 use super::contacts::contact_id_of;
 use super::contacts::errors::unavailable;

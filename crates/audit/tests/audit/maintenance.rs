@@ -2,7 +2,7 @@
 
 use holdfast_audit::{Class, Entry, Event, Filter, Outcome, contains, expire, restore};
 use holdfast_base::types::Time;
-use holdfast_store::store::rows::doubles::Fault;
+use holdfast_store::rows::doubles::Fault;
 
 use crate::support::{DAY, HOUR, MARCH, Node, session};
 

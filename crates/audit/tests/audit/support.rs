@@ -9,8 +9,8 @@ use std::time::Duration;
 use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_runtime::{Runtime, SystemRuntime};
-use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
-use holdfast_store::store::rows::{BoxFuture, Mutation, Table};
+use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::{BoxFuture, Mutation, Table};
 
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;

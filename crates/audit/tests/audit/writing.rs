@@ -1,7 +1,7 @@
 //! What is stored, and when.
 
 use holdfast_audit::{Class, Entry, Event, Outcome, QUEUE_ENTRIES, StoreError};
-use holdfast_store::store::rows::doubles::Fault;
+use holdfast_store::rows::doubles::Fault;
 
 use crate::support::{MARCH, Node};
 

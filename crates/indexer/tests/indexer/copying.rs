@@ -1,7 +1,8 @@
 //! Copies of a peer's index, and nodes that gain or lose their vote.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
@@ -9,7 +10,7 @@ use holdfast_indexer::{IndexPeers, Indexer, Status};
 use holdfast_search::is_index_file;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::SourceError;
-use holdfast_store::store::changes::ChangeState;
+use holdfast_store::changes::ChangeState;
 
 use crate::conversation::Conversation;
 use crate::node::{DAY, HOUR, Node, START};

@@ -19,9 +19,9 @@ use holdfast_search::Request;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, SourceResult};
 use holdfast_shard_api::history::records::month as record_month;
-use holdfast_store::store::changes::{Change, ChangeState, Subject};
-use holdfast_store::store::journal::record;
-use holdfast_store::store::rows::{Batch, Mutation, Rows, embedded};
+use holdfast_store::changes::{Change, ChangeState, Subject};
+use holdfast_store::journal::record;
+use holdfast_store::rows::{Batch, Mutation, Rows, embedded};
 use parking_lot::Mutex;
 use tempfile::TempDir;
 

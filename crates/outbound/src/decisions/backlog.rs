@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::Time;
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
-use holdfast_store::store::status::{BackupPause, Phase, StoreStatus};
+use holdfast_store::journal::keys::number;
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
+use holdfast_store::status::{BackupPause, Phase, StoreStatus};
 
 use super::entry::{
     Decision, LoggedTable, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition,

@@ -7,7 +7,7 @@ use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
 use holdfast_domain::contact::EntryId;
 use holdfast_domain::session::event::{CharRange, TargetId, TargetKind};
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::rows::{Mutation, Table};
 
 const VERSION: u8 = 1;
 

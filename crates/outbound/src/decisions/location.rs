@@ -2,12 +2,13 @@
 //! because the configuration can contain credentials, and so that nobody else can add a decision.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use futures_util::TryStreamExt as _;
 use holdfast_encryption::cipher::SingleUseCipher;
-use holdfast_store::store::contacts::Hasher;
+use holdfast_store::contacts::Hasher;
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 

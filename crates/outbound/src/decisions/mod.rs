@@ -19,11 +19,9 @@ mod writer;
 
 pub use backlog::{Backlog, forget_receipts, is_store_behind, last_served};
 pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange, is_log_row};
+use holdfast_store::rows::{ReadError, WriteError};
 pub use location::{Location, StoreLog};
-pub use writer::DecisionLog;
-pub use writer::report_loss;
-
-use holdfast_store::store::rows::{ReadError, WriteError};
+pub use writer::{DecisionLog, report_loss};
 
 /// Why the log was not written or replayed.
 #[derive(Debug, thiserror::Error)]

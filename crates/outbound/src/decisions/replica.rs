@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use holdfast_base::types::Time;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, Mutation, Rows, Table};
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, Mutation, Rows, Table};
+use holdfast_store::status::StoreStatus;
 
 use super::backlog::receipts;
 use super::entry::Name;

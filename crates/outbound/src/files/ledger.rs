@@ -6,9 +6,9 @@
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_store::store::journal::claim::CONSTANT;
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::rows::{Mutation, Slice, Table};
+use holdfast_store::journal::claim::CONSTANT;
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::rows::{Mutation, Slice, Table};
 
 use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};

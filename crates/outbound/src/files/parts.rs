@@ -8,9 +8,9 @@ use bytes::{Buf as _, Bytes, BytesMut};
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
 use holdfast_base::limits;
-use holdfast_store::store::journal::claim::CONSTANT;
-use holdfast_store::store::journal::record::part_key;
-use holdfast_store::store::rows::{Mutation, Slice, Table};
+use holdfast_store::journal::claim::CONSTANT;
+use holdfast_store::journal::record::part_key;
+use holdfast_store::rows::{Mutation, Slice, Table};
 
 use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
@@ -148,7 +148,7 @@ async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Op
 mod tests {
     use holdfast_base::types::SessionId;
     use holdfast_runtime::SystemRuntime;
-    use holdfast_store::store::rows::embedded::{Options, open};
+    use holdfast_store::rows::embedded::{Options, open};
 
     use super::*;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::{Batch, Mutation, Page, Rows, Slice, WriteError, WriteRejection};
+use holdfast_store::rows::{Batch, Mutation, Page, Rows, Slice, WriteError, WriteRejection};
 
 use super::FilesError;
 

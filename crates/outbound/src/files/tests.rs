@@ -13,8 +13,8 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::api::background::erasure::Holds;
 use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
-use holdfast_store::store::rows::ReadError;
-use holdfast_store::store::rows::embedded::{Options, open};
+use holdfast_store::rows::ReadError;
+use holdfast_store::rows::embedded::{Options, open};
 use parking_lot::Mutex;
 
 use super::backend::FileBackend;

@@ -34,8 +34,8 @@ use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use holdfast_shard_api::api::outbound::{ActionCall, Answer, Download, OutboundPort, Request};
-use holdfast_store::store::rows::BoxFuture;
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::rows::BoxFuture;
+use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
 pub use self::email::ascii_address;

@@ -10,9 +10,9 @@ use holdfast_domain::contact::ContactErasure;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::supplied::supplied_by;
-use holdfast_store::store::erasure::ERASED;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, Mutation, Table, WriteError};
+use holdfast_store::erasure::ERASED;
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, Mutation, Table, WriteError};
 use tokio::sync::MutexGuard;
 
 use super::Job;

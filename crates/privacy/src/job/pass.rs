@@ -2,11 +2,11 @@
 
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
 use holdfast_domain::session::RecordState;
+use holdfast_domain::stored::decode_agent;
 use holdfast_shard_api::history::records::next_month as next_record_month;
 use holdfast_shard_api::history::related::Relation;
-use holdfast_store::store::codec::decode_agent;
-use holdfast_store::store::contacts::HistoryQuery;
-use holdfast_store::store::reading::{self, Proof};
+use holdfast_store::contacts::HistoryQuery;
+use holdfast_store::reading::{self, Proof};
 
 use super::Job;
 use super::batch::BATCH;

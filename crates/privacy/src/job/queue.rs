@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_domain::contact::EntryId;
-use holdfast_store::store::revisions::Watch;
-use holdfast_store::store::rows::WriteRejection;
+use holdfast_store::revisions::Watch;
+use holdfast_store::rows::WriteRejection;
 
 use super::request::Checked;
 use super::{Job, Retry, TICK};

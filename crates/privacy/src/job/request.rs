@@ -4,8 +4,8 @@
 use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
 use holdfast_config::center::write_duration;
 use holdfast_domain::contact::{Contact, EntryId};
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::status::Phase;
+use holdfast_store::erasure::Marker;
+use holdfast_store::status::Phase;
 
 use super::batch::{BATCH, Turn};
 use super::{Job, JobEvent};

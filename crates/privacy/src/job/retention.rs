@@ -1,7 +1,7 @@
 //! Follows the configured periods, and starts and finishes passes.
 
 use holdfast_base::types::Time;
-use holdfast_store::store::revisions::Watch;
+use holdfast_store::revisions::Watch;
 
 use super::pass::Walk;
 use super::{Job, JobEvent, Retry, TICK};

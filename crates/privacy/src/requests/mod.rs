@@ -6,7 +6,7 @@ mod transfer;
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::contact::EntryId;
-use holdfast_store::store::rows::WriteRejection;
+use holdfast_store::rows::WriteRejection;
 pub use transfer::{Restore, Restored};
 
 use crate::api::{Erasure, ErasureCertificate, ErasurePage, ErasureStatus, NewErasure};

@@ -5,9 +5,9 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_shard_api::history::records::{
     FIRST_RECORD, month as record_month, next_month as next_record_month,
 };
-use holdfast_store::store::journal::record::{index_partition, parse_index_key};
-use holdfast_store::store::monthly;
-use holdfast_store::store::rows::{Rows, Slice, Table};
+use holdfast_store::journal::record::{index_partition, parse_index_key};
+use holdfast_store::monthly;
+use holdfast_store::rows::{Rows, Slice, Table};
 
 use crate::Result;
 use crate::rows::slice;

@@ -8,8 +8,8 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_config::center::write_duration;
 use holdfast_shard_api::history::records::next_month as next_record_month;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Table;
+use holdfast_store::reading;
+use holdfast_store::rows::Table;
 
 use self::rules::Rules;
 use crate::api::{PendingRetention, RetentionKind, RetentionPass, RetentionRule, RetentionStatus};

@@ -5,8 +5,8 @@ use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_privacy::PrivacyError;
 use holdfast_privacy::api::{ErasureStatus, NewLegalHold};
 use holdfast_shard_api::api::background::erasure::Holds;
-use holdfast_store::store::contacts::{Backfill, rows};
-use holdfast_store::store::rows::Table;
+use holdfast_store::contacts::{Backfill, rows};
+use holdfast_store::rows::Table;
 
 use super::world::{World, by, center, contact_hold, of_contact, of_session, service_hold, session_hold};
 
@@ -110,7 +110,7 @@ async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact(
     let unlinked = world.chat("support", "bob").await;
     let contact = world.contact_of(held).await;
     world.hold(contact_hold(contact)).await;
-    let partition = holdfast_store::store::journal::keys::journal(&JournalId::Session(unlinked));
+    let partition = holdfast_store::journal::keys::journal(&JournalId::Session(unlinked));
     world.store.damage(Table::RecordHeads, &(partition.into(), Bytes::from_static(b"contact")), None);
     let finished = world.router.contacts().backfill().await.unwrap().unwrap();
     let running = Backfill { is_finished: false, stamp: finished.stamp + 1, ..finished.clone() };

@@ -10,10 +10,10 @@ use holdfast_privacy::api::NewErasure;
 use holdfast_privacy::{JobEvent, PrivacyError};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::history::threads::successor as thread_successor;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::part_key;
-use holdfast_store::store::rows::Table;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::part_key;
+use holdfast_store::rows::Table;
 
 use super::world::{DAY, World, by, center, contact_hold, of_contact, of_session, session_hold};
 

@@ -11,11 +11,11 @@ use holdfast_privacy::api::{RetentionEstimate, RetentionKind};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::monthly::{BUSY_AFTER, ListWriter};
-use holdfast_store::store::reading::Proof;
-use holdfast_store::store::rows::doubles::FaultyRows;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::monthly::{BUSY_AFTER, ListWriter};
+use holdfast_store::reading::Proof;
+use holdfast_store::rows::doubles::FaultyRows;
+use holdfast_store::rows::{Mutation, Table};
 
 use super::world::{DAY, HOUR, START, World, center, contact_hold, of_session, session_hold};
 

@@ -22,9 +22,9 @@ use holdfast_shard::{Shards, start};
 use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
-use holdfast_store::store::reading::{self, Proof};
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::Memory;
+use holdfast_store::reading::{self, Proof};
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::Memory;
 use parking_lot::Mutex;
 
 /// 2026-03-04 at 12:00 UTC.

@@ -3,7 +3,7 @@
 use holdfast_base::types::Time;
 use holdfast_domain::contact::{Item, Note, Profile};
 use holdfast_domain::session::event::Event;
-use holdfast_store::store::codec::decode_event;
+use holdfast_domain::stored::decode_event;
 use serde_json::{Value, json};
 
 use crate::body::{ContactBody, JournalBody};

@@ -20,10 +20,10 @@ use holdfast_domain::session::event::EventKind;
 use holdfast_privacy::{Privacy, PrivacyError};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
 use holdfast_shard_api::api::{BoxFuture, RequestError, StaffRouter};
-use holdfast_store::store::addresses::{AddressBook, AddressError};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::reading::{Proof, proof};
-use holdfast_store::store::rows::{ReadError, Rows, WriteError, WriteRejection};
+use holdfast_store::addresses::{AddressBook, AddressError};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::reading::{Proof, proof};
+use holdfast_store::rows::{ReadError, Rows, WriteError, WriteRejection};
 pub use import::Options;
 
 use crate::ImportedRecord;

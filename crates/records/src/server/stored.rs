@@ -2,11 +2,11 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
-use holdfast_store::store::journal::{Unreadable, keys};
-use holdfast_store::store::reading::PartitionRows;
-use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
+use holdfast_store::erasure::Marker;
+use holdfast_store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::journal::{Unreadable, keys};
+use holdfast_store::reading::PartitionRows;
+use holdfast_store::rows::{ReadError, Row, Rows, Slice, Table};
 
 use crate::ImportedRecord;
 use crate::body::{JournalBody, Piece, StoredEvent};

@@ -4,7 +4,7 @@ use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
 use holdfast_config::center::{self, Center, StaffRole};
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
 use holdfast_domain::agent::{AgentDay, AgentReceipt, CarriedOver, DevicePresence};
-use holdfast_store::store::codec::encode_agent_event;
+use holdfast_domain::stored::encode_agent_event;
 
 use super::{Simulation, Task};
 use crate::configuration::{CAPACITY, QUEUES};

@@ -10,8 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{MessageId, ReservationId, Time};
 use holdfast_config::center::Center;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::Mutation;
 
 use self::agents::{Agent, Duty};
 use self::sessions::Chat;

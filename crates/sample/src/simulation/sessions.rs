@@ -9,7 +9,7 @@ use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
 use holdfast_domain::session::input::{Act, ActRequest, Input, ReservationReply};
 use holdfast_domain::session::{DecisionContext, Effect, Presence, Session};
-use holdfast_store::store::codec::encode_event;
+use holdfast_domain::stored::encode_event;
 use holdfast_text::masking::Masks;
 
 use super::offers::Place;

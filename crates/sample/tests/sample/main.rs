@@ -11,10 +11,10 @@ use holdfast_runtime::SystemRuntime;
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::history::records::month as record_month;
-use holdfast_store::store::journal::record::{index_partition, parse_index_key};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::{Options, open};
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::journal::record::{index_partition, parse_index_key};
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::{Options, open};
+use holdfast_store::rows::{Rows, Table};
 
 /// Wednesday, 17 June 2026, 15:30 in Berlin.
 const END: Time = Time(1_781_703_000_000);

@@ -11,8 +11,8 @@ use holdfast_domain::agent::event::{AgentAct, AgentInput};
 use holdfast_domain::session::input::{ActRequest, FromAgent, ReservationReply};
 use holdfast_routing::WaitReport;
 use holdfast_runtime::oneshot;
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::erasure::Marker;
+use holdfast_store::journal::epoch_start::Chain;
 
 use crate::api::background::erasure::ErasureRequest;
 use crate::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};

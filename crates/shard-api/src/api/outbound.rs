@@ -11,7 +11,7 @@ use holdfast_domain::session::ActionRequest;
 use holdfast_domain::session::event::{Actor, CallOutcome, DeliveryReason, MediaRef, TargetId, TargetKind};
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::OutboundRequest;
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 
 use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 

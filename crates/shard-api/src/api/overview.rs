@@ -11,7 +11,7 @@ use holdfast_domain::agent::AgentDay;
 use holdfast_domain::session::event::DeadlineKind;
 use holdfast_domain::session::{Phase, Session};
 use holdfast_runtime::watch;
-use holdfast_store::store::journal::Epoch;
+use holdfast_store::journal::Epoch;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 

@@ -8,9 +8,9 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::contact::{ContactRequest, Outcome};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_routing::WaitReport;
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::erasure::Marker;
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::epoch_start::Chain;
 
 use super::background::erasure::ErasureRequest;
 use super::background::import::{RecordImport, RecordImported};

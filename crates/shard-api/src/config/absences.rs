@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::accounts::{ATTEMPTS, CONTENDED, unreadable};
 use super::centers::Centers;

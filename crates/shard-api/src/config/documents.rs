@@ -4,8 +4,8 @@
 
 use bytes::Bytes;
 use holdfast_config::center::version::text_hash;
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::journal::keys::number;
+use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
 
 use crate::api::{Document, RequestError};
 

@@ -7,7 +7,7 @@ use holdfast_base::limits::PROBLEMS_MAX;
 use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::rows::{ReadError, Rows};
 
 use super::centers::Centers;
 use super::former::Wanted;

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{ReadError, Rows, Table};
+use holdfast_store::journal::keys::number;
+use holdfast_store::reading;
+use holdfast_store::rows::{ReadError, Rows, Table};
 use sha2::{Digest as _, Sha256};
 
 use super::absences::OwnAbsence;

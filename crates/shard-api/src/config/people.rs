@@ -5,10 +5,10 @@
 use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Person;
-use holdfast_store::store::codec::{decode_person, encode_person};
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{ReadError, Rows, Table, WriteError};
+use holdfast_domain::stored::{decode_person, encode_person};
+use holdfast_store::journal::keys::number;
+use holdfast_store::reading;
+use holdfast_store::rows::{ReadError, Rows, Table, WriteError};
 
 use crate::api::RequestError;
 use crate::config::centers::Centers;

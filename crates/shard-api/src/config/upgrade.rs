@@ -8,7 +8,7 @@ use holdfast_config::center::level::{self, FLOOR};
 use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
 use holdfast_config::center::{Origin, SecretFiles};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::rows::{ReadError, Rows};
 
 use super::centers::Centers;
 use super::guard;

@@ -6,8 +6,8 @@ use futures_util::FutureExt as _;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::{Provenance, VersionRow, text_hash};
 use holdfast_runtime::{Runtime, SystemRuntime};
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::Rows;
+use holdfast_store::rows::doubles::{FaultyRows, Memory};
 
 use super::upgrade::{Upgrade, UpgradeError};
 use super::versions::{self, KIND};
@@ -18,7 +18,7 @@ const TEXT: &str = "[unit.u]\ntitle = \"U\"\n";
 async fn old_store() -> (Arc<Memory>, Arc<dyn Runtime>) {
     let rows = Arc::new(Memory::default());
     let key = (KIND.into(), 1_u64.to_be_bytes().to_vec().into());
-    rows.compare_and_set(holdfast_store::store::rows::Table::Config, key, None, TEXT.into()).await.unwrap();
+    rows.compare_and_set(holdfast_store::rows::Table::Config, key, None, TEXT.into()).await.unwrap();
     (rows, SystemRuntime::start())
 }
 

@@ -8,9 +8,9 @@ use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
 use holdfast_config::center::{self, Center, Origin, Parsed, Source, level};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::journal::keys::number;
+use holdfast_store::reading;
+use holdfast_store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 use crate::api::access::Access;
 use crate::api::{ApplyError, RequestError};

@@ -5,11 +5,11 @@
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind};
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::adopt::{Read, Verdict, adopt};
-use holdfast_store::store::reading::Proof;
-use holdfast_store::store::rows::{ReadError, Rows};
-use holdfast_store::store::{self, codec};
+use holdfast_domain::stored;
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::adopt::{Read, Verdict, adopt};
+use holdfast_store::reading::Proof;
+use holdfast_store::rows::{ReadError, Rows};
 
 use super::reading::{self, Opened, record_part};
 
@@ -33,12 +33,12 @@ pub async fn availability(
     days.retain(|events| events.first().is_some_and(|opened| opened.at < to));
     for run in (1..run).rev().take(DAYS_MAX) {
         let id = JournalId::Agent(agent.clone(), run);
-        let record = match store::reading::proof(rows, &id).await? {
+        let record = match holdfast_store::reading::proof(rows, &id).await? {
             Some(Proof::Record(record)) => record,
             // Days expire from the oldest on.
             Some(Proof::Erased(_)) | None => break,
         };
-        let day = codec::decode_agent(&record.state).map_err(|error| ReadError(error.to_string()))?;
+        let day = stored::decode_agent(&record.state).map_err(|error| ReadError(error.to_string()))?;
         if day.last_at() < from {
             break;
         }
@@ -55,7 +55,8 @@ async fn open_day(rows: &dyn Rows, id: &JournalId, read: &Read) -> Result<Vec<Ag
     let mut at = Seq(0);
     while at < adopted.last {
         let page =
-            store::reading::rows(rows, id, &adopted.chain, (at, adopted.last), limits::PAGE_EVENTS).await?;
+            holdfast_store::reading::rows(rows, id, &adopted.chain, (at, adopted.last), limits::PAGE_EVENTS)
+                .await?;
         let Some((last, _)) = page.last() else { break };
         at = *last;
         for (seq, stored) in &page {
@@ -77,7 +78,7 @@ async fn archived_day(rows: &dyn Rows, id: &JournalId, parts: u32) -> Result<Vec
 
 /// The event, if it concerns availability.
 fn decode(seq: Seq, body: &[u8]) -> Result<Option<AgentEvent>, ReadError> {
-    let event = codec::decode_agent_event(seq, body).map_err(|error| ReadError(error.to_string()))?;
+    let event = stored::decode_agent_event(seq, body).map_err(|error| ReadError(error.to_string()))?;
     Ok(match event.what {
         AgentEventKind::Opened { .. }
         | AgentEventKind::SignedIn { .. }

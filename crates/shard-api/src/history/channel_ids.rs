@@ -6,9 +6,9 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, MessageId, Seq};
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{ChannelEvent, Event};
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::reading;
+use holdfast_store::rows::{ReadError, Rows};
 
 use super::reading::{contains, event, record_part};
 

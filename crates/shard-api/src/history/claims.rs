@@ -3,8 +3,8 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::contact::Identifier;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::{Mutation, ReadError, Rows};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::{Mutation, ReadError, Rows};
 
 use super::hashed_rows::HashedSet;
 

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
 
 use super::hashed_rows::HashedSet;
 use crate::api::StaffRouter;
@@ -231,7 +231,7 @@ impl Fingerprints {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::store::rows::doubles::Memory;
+    use holdfast_store::rows::doubles::Memory;
 
     use super::*;
 

@@ -4,9 +4,9 @@ use bytes::Bytes;
 use futures_util::future::{try_join, try_join_all};
 use holdfast_base::types::Time;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
+use holdfast_store::journal::keys::number;
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use parking_lot::Mutex;
 
 use super::recent_reads::RecentReads;

@@ -1,9 +1,9 @@
 //! Sets of keyed hashes in the table `channel_addresses`. Each member is the clustering key of a row.
 
 use bytes::Bytes;
-use holdfast_store::store::erasure::ERASED;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Mutation, ReadError, Rows, Table};
+use holdfast_store::erasure::ERASED;
+use holdfast_store::reading;
+use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 /// One set.
 pub(super) struct HashedSet(Bytes);

@@ -4,13 +4,13 @@
 use bytes::Bytes;
 use holdfast_base::codec::Decoded;
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_store::store::journal::adopt::{Verdict, adopt, epoch_of};
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, keys};
-use holdfast_store::store::reading::{self, PartitionRows};
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::journal::adopt::{Verdict, adopt, epoch_of};
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, keys};
+use holdfast_store::reading::{self, PartitionRows};
+use holdfast_store::rows::{Rows, Table};
 
 use crate::api::background::SourceError;
 

@@ -15,8 +15,8 @@ use futures_util::FutureExt as _;
 use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, SessionId, Time, WorkbinId};
-use holdfast_store::store::reading::PartitionRows;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
+use holdfast_store::reading::PartitionRows;
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
 
 use crate::api::parking::UnitList;

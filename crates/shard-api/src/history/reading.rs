@@ -11,14 +11,14 @@ use holdfast_base::types::{AgentId, JournalId, Seq};
 use holdfast_domain::session::event::{Actor, Event};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::redaction::Redactions;
-use holdfast_store::store::codec;
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::journal::adopt::Read;
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
-use holdfast_store::store::journal::{Unreadable, keys};
-use holdfast_store::store::reading::{self, Proof};
-use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
+use holdfast_domain::stored;
+use holdfast_store::erasure::Marker;
+use holdfast_store::journal::adopt::Read;
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::journal::{Unreadable, keys};
+use holdfast_store::reading::{self, Proof};
+use holdfast_store::rows::{ReadError, Rows, Slice, Table};
 
 /// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
 pub struct Wanted<'a> {
@@ -71,7 +71,7 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
     loop {
         match journal(rows, JournalId::Agent(agent.clone(), run), std::mem::take(&mut held)).await? {
             Opened::Record(_, proof, _) => {
-                let day = codec::decode_agent(&proof.state).map_err(|e| ReadError(e.to_string()))?;
+                let day = stored::decode_agent(&proof.state).map_err(|e| ReadError(e.to_string()))?;
                 held = day.carried_over();
                 run += 1;
             }
@@ -262,7 +262,7 @@ pub(super) async fn record_part(
 }
 
 pub(super) fn event(seq: Seq, body: &[u8]) -> Result<Arc<Event>, ReadError> {
-    codec::decode_event(seq, body).map(Arc::new).map_err(|e| ReadError(e.to_string()))
+    stored::decode_event(seq, body).map(Arc::new).map_err(|e| ReadError(e.to_string()))
 }
 
 pub(super) fn contains(body: &[u8], wanted: &[u8]) -> bool {

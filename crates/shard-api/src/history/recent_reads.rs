@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 use parking_lot::Mutex;
 use tokio::sync::OnceCell;
 

@@ -9,10 +9,10 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::contacts::ContactReader;
-use holdfast_store::store::journal::record::{index_key, index_partition, parse_index_key};
-use holdfast_store::store::monthly::{self, ListPage};
-use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
+use holdfast_store::contacts::ContactReader;
+use holdfast_store::journal::record::{index_key, index_partition, parse_index_key};
+use holdfast_store::monthly::{self, ListPage};
+use holdfast_store::rows::{ReadError, Row, Rows, Slice, Table};
 use jiff::civil::Date;
 
 use super::first_month::FirstMonth;

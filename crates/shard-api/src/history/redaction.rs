@@ -4,10 +4,10 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::session::event::{Event, HtmlOmitted, MessageRedacted};
 use holdfast_domain::session::redaction::Redactions;
-use holdfast_store::store::codec;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::record::{RecordHead, rewrite_part};
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows};
+use holdfast_domain::stored;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::record::{RecordHead, rewrite_part};
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows};
 
 use super::reading::record_part;
 use super::records::erase_attribute_rows;
@@ -17,11 +17,11 @@ use crate::api::{RequestError, StaffRouter};
 #[must_use]
 pub fn recorded_body(redactions: &Redactions, seq: Seq, body: Bytes) -> Bytes {
     // An event was decoded when it was redacted, and every later release decodes it too.
-    let event = (!redactions.is_empty()).then(|| codec::decode_event(seq, &body).ok()).flatten();
+    let event = (!redactions.is_empty()).then(|| stored::decode_event(seq, &body).ok()).flatten();
     let Some(mut event) = event.filter(|event| redactions.concern(event)) else { return body };
     redactions.apply(&mut event);
     let mut redacted = Vec::with_capacity(body.len());
-    codec::encode_event(&event, &mut redacted);
+    stored::encode_event(&event, &mut redacted);
     redacted.into()
 }
 
@@ -66,7 +66,7 @@ pub async fn parts_without_html(
     for part in 1..=head.parts {
         let events = record_part(rows, id, part).await?;
         if events.iter().all(|(own, _)| *own != seq)
-            && events.iter().any(|(own, body)| codec::decode_event(*own, body).is_ok_and(had_html))
+            && events.iter().any(|(own, body)| stored::decode_event(*own, body).is_ok_and(had_html))
         {
             let events =
                 events.into_iter().map(|(own, body)| (own, recorded_body(redactions, own, body.into())));

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_store::store::contacts::{ContactReader, Hasher};
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::contacts::{ContactReader, Hasher};
+use holdfast_store::rows::{ReadError, Rows};
 
 use super::threads::following;
 use crate::api::{BoxFuture, RequestError};

@@ -7,9 +7,9 @@ use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::redaction::Redactions;
-use holdfast_store::store::codec::decode_event;
-use holdfast_store::store::reading::{Proof, proof};
-use holdfast_store::store::rows::Rows;
+use holdfast_domain::stored::decode_event;
+use holdfast_store::reading::{Proof, proof};
+use holdfast_store::rows::Rows;
 
 use super::journals::{Location, Sink, decoded};
 use super::reading;

@@ -11,9 +11,9 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection, Session, email};
-use holdfast_store::store::contacts::{ContactReader, Hasher};
-use holdfast_store::store::journal::record;
-use holdfast_store::store::rows::{Mutation, ReadError, Rows, Slice, Table};
+use holdfast_store::contacts::{ContactReader, Hasher};
+use holdfast_store::journal::record;
+use holdfast_store::rows::{Mutation, ReadError, Rows, Slice, Table};
 
 use super::workbins::BAD_CURSOR;
 use crate::api::parking::Paging;

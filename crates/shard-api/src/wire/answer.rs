@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::Decoded;
 use holdfast_config::center::FilesSent;
-use holdfast_store::store::codec::{decode_event, decode_head, encode_event, encode_head};
+use holdfast_domain::stored::{decode_event, decode_head, encode_event, encode_head};
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError};

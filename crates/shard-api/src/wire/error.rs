@@ -3,7 +3,7 @@
 use holdfast_base::codec::{Decoded, Keys, Peer, Row, nested};
 use holdfast_base::types::Seq;
 use holdfast_domain::session::Rejection;
-use holdfast_store::store::journal::Epoch;
+use holdfast_store::journal::Epoch;
 
 use super::{Fields, KIND, Writer};
 use crate::api::RequestError;

@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use holdfast_base::codec::{DecodeError, Decoded, Row};
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::status::StoreStatus;
 
 use super::PublicCenter;
 use super::frame::{Chunks, chunk, message};

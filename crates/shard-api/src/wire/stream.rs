@@ -9,7 +9,7 @@ use holdfast_base::types::{AgentId, PartyId, Seq, SessionId};
 use holdfast_domain::agent::event::{AgentEvent, WorkbinAlert};
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::input::ActRequest;
-use holdfast_store::store::codec::{decode_agent_event, decode_event, encode_agent_event, encode_event};
+use holdfast_domain::stored::{decode_agent_event, decode_event, encode_agent_event, encode_event};
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError, Writer};

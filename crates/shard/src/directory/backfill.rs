@@ -12,10 +12,10 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_shard_api::history::records::{
     FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month,
 };
-use holdfast_store::store::contacts::{Backfill, rows};
-use holdfast_store::store::erasure;
-use holdfast_store::store::journal::record::{self, index_key, index_partition, parse_index_key};
-use holdfast_store::store::rows::{Mutation, Slice, Table};
+use holdfast_store::contacts::{Backfill, rows};
+use holdfast_store::erasure;
+use holdfast_store::journal::record::{self, index_key, index_partition, parse_index_key};
+use holdfast_store::rows::{Mutation, Slice, Table};
 
 use super::{Attempt, Directory, IN_FLIGHT};
 

@@ -10,8 +10,8 @@ use holdfast_domain::contact::{
     Applied, Change, ChangeRequest, Contact, ContactError, Edit, EntryId, Identifier, Item, NewItem, Note,
     Profile, Written, edit, limits, merge,
 };
-use holdfast_store::store::changes::{self, ChangeState, Subject};
-use holdfast_store::store::contacts::rows;
+use holdfast_store::changes::{self, ChangeState, Subject};
+use holdfast_store::contacts::rows;
 
 use super::locks::Guard;
 use super::selection::Selection;

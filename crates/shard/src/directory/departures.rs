@@ -7,7 +7,7 @@ use holdfast_domain::contact::withdrawal::Withdrawn;
 use holdfast_domain::contact::{
     Applied, Contact, ContactError, EntryId, Identifier, Link, Note, Profile, SessionFacts, Written, matching,
 };
-use holdfast_store::store::contacts::rows;
+use holdfast_store::contacts::rows;
 
 use super::locks::Guard;
 use super::selection::Selection;

@@ -5,10 +5,10 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::contact::{
     Contact, ContactErased, ContactErasure, ContactError, EntryId, Link, SessionFacts,
 };
-use holdfast_store::store::changes::{self, Change, ChangeState};
-use holdfast_store::store::contacts::keys::Subject;
-use holdfast_store::store::contacts::{HistoryRow, erasure, rows};
-use holdfast_store::store::erasure::ERASED;
+use holdfast_store::changes::{self, Change, ChangeState};
+use holdfast_store::contacts::keys::Subject;
+use holdfast_store::contacts::{HistoryRow, erasure, rows};
+use holdfast_store::erasure::ERASED;
 
 use super::{Attempt, Directory};
 

@@ -4,7 +4,7 @@
 use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_domain::contact::import::{ContactImport, ContactImported, ProfileImport};
 use holdfast_domain::contact::{Item, Link, scope};
-use holdfast_store::store::contacts::rows;
+use holdfast_store::contacts::rows;
 
 use super::{Attempt, Directory};
 

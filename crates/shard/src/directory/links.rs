@@ -8,7 +8,7 @@ use holdfast_domain::contact::{
     limits,
 };
 use holdfast_domain::session::Head;
-use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::selection::Selection;
 use super::{Attempt, Directory};

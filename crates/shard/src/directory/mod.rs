@@ -50,8 +50,8 @@ use holdfast_domain::contact::{ContactErased, ContactError, ContactRequest, Outc
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::ToDirectory;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::{FenceState, ReadError, WriteRejection};
+use holdfast_store::journal::Epoch;
+use holdfast_store::rows::{FenceState, ReadError, WriteRejection};
 use parking_lot::Mutex;
 
 use self::locks::Locks;

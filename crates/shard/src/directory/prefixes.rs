@@ -6,8 +6,8 @@ use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{ContactId, Time};
 use holdfast_domain::contact::Profile;
-use holdfast_store::store::contacts::prefixes::Progress;
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::contacts::prefixes::Progress;
+use holdfast_store::rows::Mutation;
 
 use super::{Attempt, Directory};
 

@@ -6,7 +6,7 @@ use holdfast_domain::contact::provenance::Supplied;
 use holdfast_domain::contact::scope::Scope;
 use holdfast_domain::contact::withdrawal::Departure;
 use holdfast_domain::contact::{Contact, ContactErasure, Identifier, Link, Profile, SessionFacts};
-use holdfast_store::store::contacts::HistoryRow;
+use holdfast_store::contacts::HistoryRow;
 
 use super::selection::Selection;
 use super::{Attempt, Directory};

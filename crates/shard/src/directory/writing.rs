@@ -6,9 +6,9 @@ use std::time::Duration;
 use holdfast_base::limits;
 use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_domain::contact::{Contact, Link, Profile, SessionFacts};
-use holdfast_store::store::contacts::rows;
-use holdfast_store::store::journal::lists::{K_MAX, stamp};
-use holdfast_store::store::rows::{Batch, Mutation};
+use holdfast_store::contacts::rows;
+use holdfast_store::journal::lists::{K_MAX, stamp};
+use holdfast_store::rows::{Batch, Mutation};
 
 use super::{Attempt, Directory, Failure};
 

@@ -18,7 +18,7 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use holdfast_runtime::{Runtime, mpsc, watch};
-use holdfast_store::store::rows::{BoxFuture, FenceKey, FenceState, ReadError, Rows};
+use holdfast_store::rows::{BoxFuture, FenceKey, FenceState, ReadError, Rows};
 pub use order::CheckPace;
 
 use self::order::{CheckOrder, Next};

@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use holdfast_runtime::{Runtime, SystemRuntime, mpsc, oneshot};
-use holdfast_store::store::rows::{
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };

@@ -4,9 +4,9 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use holdfast_store::store::codec::cluster::{Cluster, KEY};
-use holdfast_store::store::journal::Unreadable;
-use holdfast_store::store::rows::{FenceKey, FenceState, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::journal::Unreadable;
+use holdfast_store::rows::{FenceKey, FenceState, Rows, Slice, Swap, Table, WriteError};
 
 /// Why a node may not start on this store.
 #[derive(Debug, thiserror::Error)]

@@ -33,9 +33,8 @@ fn done<T>(future: impl Future<Output = T>) -> T {
 #[test]
 fn the_replication_is_recorded_once_and_changed_only_explicitly() {
     let directory = tempfile::tempdir().expect("a temporary directory should be created");
-    let store = holdfast_store::store::rows::embedded::open(
-        holdfast_store::store::rows::embedded::Options::new(directory.path()),
-    );
+    let store =
+        holdfast_store::rows::embedded::open(holdfast_store::rows::embedded::Options::new(directory.path()));
     let rows = store.expect("the store should open");
     done(async {
         note_replication(&*rows, "dc1:3", Change::First)
@@ -57,9 +56,8 @@ fn the_replication_is_recorded_once_and_changed_only_explicitly() {
 #[test]
 fn a_generation_can_be_taken_from_a_row_of_a_later_release() {
     let directory = tempfile::tempdir().expect("a temporary directory should be created");
-    let store = holdfast_store::store::rows::embedded::open(
-        holdfast_store::store::rows::embedded::Options::new(directory.path()),
-    );
+    let store =
+        holdfast_store::rows::embedded::open(holdfast_store::rows::embedded::Options::new(directory.path()));
     let rows = store.expect("the store should open");
     let now = Cluster { generation: 3, fenced_below: 3, shards: 4, secret: [7; 32], replication: None };
     let mut later = now.bytes().to_vec();

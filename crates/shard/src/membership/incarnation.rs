@@ -17,7 +17,7 @@ use holdfast_shard_api::api::nodes::{Method, Peers};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{BoxFuture, place};
-use holdfast_store::store::{journal, rows};
+use holdfast_store::{journal, rows};
 use tokio::sync::Notify;
 
 use super::Drain;

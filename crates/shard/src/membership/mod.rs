@@ -31,7 +31,7 @@ use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
 use holdfast_runtime::{Runtime, mpsc, oneshot, watch};
 use holdfast_shard_api::api::nodes::{Peers, Timeout};
 use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_store::store::rows;
+use holdfast_store::rows;
 pub use owners::MapOwners;
 
 use self::incarnation::{EndReason, RunningIncarnation};

@@ -11,7 +11,7 @@ use holdfast_runtime::watch;
 use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::store::rows::FenceKey;
+use holdfast_store::rows::FenceKey;
 use parking_lot::Mutex;
 
 use super::store_probe::StoreProbe;

@@ -10,7 +10,7 @@ use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::wire::Answer;
-use holdfast_store::store::rows::{FenceKey, FenceState, Rows};
+use holdfast_store::rows::{FenceKey, FenceState, Rows};
 
 /// The result of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

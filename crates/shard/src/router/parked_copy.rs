@@ -7,7 +7,7 @@ use holdfast_base::types::WorkbinId;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::config::former::Wanted;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 use crate::services::NodeServices;
 

@@ -12,7 +12,7 @@ use holdfast_shard_api::api::messaging::delivery::{
 use holdfast_shard_api::api::messaging::replay::{Replayed, WebhookReplay};
 use holdfast_shard_api::api::{BoxFuture, EventPage, Principal, RequestError};
 use holdfast_shard_api::history::records;
-use holdfast_store::store::rows::Batch;
+use holdfast_store::rows::Batch;
 
 use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;

@@ -20,8 +20,8 @@ use holdfast_shard_api::api::overview::SessionFilter;
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Receipt, RequestError, place};
 use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::FenceKey;
+use holdfast_store::journal::Epoch;
+use holdfast_store::rows::FenceKey;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 

@@ -25,7 +25,7 @@ use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::{guard, versions};
 use holdfast_shard_api::history::list_rows::List;
 use holdfast_shard_api::history::{agent_days, threads};
-use holdfast_store::store::contacts::ContactReader;
+use holdfast_store::contacts::ContactReader;
 
 use super::absent_assignees::AbsentAssignees;
 use super::background::{NodeEraser, NodeSource};

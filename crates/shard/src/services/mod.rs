@@ -34,11 +34,11 @@ use holdfast_shard_api::history::record_pages::{RecordLists, is_cursor};
 use holdfast_shard_api::history::related::Relations;
 use holdfast_shard_api::history::threads::Reopener;
 use holdfast_shard_api::history::workbins::{ListReader, SharedLists};
-use holdfast_store::store::contacts::{ContactReader, Hasher};
-use holdfast_store::store::monthly::ListWriter;
-use holdfast_store::store::revisions::Revisions;
-use holdfast_store::store::rows::{ReadError, Rows};
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::contacts::{ContactReader, Hasher};
+use holdfast_store::monthly::ListWriter;
+use holdfast_store::revisions::Revisions;
+use holdfast_store::rows::{ReadError, Rows};
+use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
 use crate::services::health::Health;

@@ -11,7 +11,7 @@ use std::time::Duration;
 use futures_util::future::OptionFuture;
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 

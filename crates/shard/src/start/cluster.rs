@@ -14,7 +14,7 @@ use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{StaffRouter, place};
 use holdfast_shard_api::config::levels::Levels;
 use holdfast_shard_api::wire::Answer;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::{LocalSettings, StartError, poll, services};
 use crate::fence::CheckPace;

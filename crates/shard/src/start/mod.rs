@@ -22,10 +22,10 @@ use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::levels::Levels;
 use holdfast_shard_api::config::secrets::{self, SecretDirectory};
 use holdfast_shard_api::config::{responses, versions};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::{FenceKey, ReadError, Rows};
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::Epoch;
+use holdfast_store::rows::{FenceKey, ReadError, Rows};
+use holdfast_store::status::StatusCell;
 
 use crate::fence::{CheckPace, FenceChecks};
 use crate::generation::{self, GenerationError};
@@ -53,7 +53,7 @@ pub struct Shards {
     workers: Arc<ShardWorkers>,
     /// Lets a test make a list busy without thousands of conversations.
     #[cfg(test)]
-    pub(super) list_writer: Arc<holdfast_store::store::monthly::ListWriter>,
+    pub(super) list_writer: Arc<holdfast_store::monthly::ListWriter>,
 }
 
 /// Why the shards could not start.

@@ -7,9 +7,9 @@ use holdfast_base::limits;
 use holdfast_runtime::watch;
 use holdfast_shard_api::config::accounts::revocations;
 use holdfast_shard_api::config::{passwords, people, responses, versions};
-use holdfast_store::store::revisions::{Revisions, Watch};
-use holdfast_store::store::rows::{ReadError, Table};
-use holdfast_store::store::status;
+use holdfast_store::revisions::{Revisions, Watch};
+use holdfast_store::rows::{ReadError, Table};
+use holdfast_store::status;
 
 use crate::services::NodeServices;
 

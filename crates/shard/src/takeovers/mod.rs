@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use holdfast_ownership::{Epoch, Incarnation, Map, Reason, Shard};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::journal;
+use holdfast_store::journal;
 use parking_lot::Mutex;
 
 use self::collected::{ClockReading, Takeovers};

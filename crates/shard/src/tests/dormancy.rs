@@ -5,9 +5,9 @@ use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::session::event::{EventKind, LeaveReason};
 use holdfast_shard_api::api::place;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::reading;
+use holdfast_store::rows::Rows;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
 

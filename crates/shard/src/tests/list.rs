@@ -8,8 +8,8 @@ use futures_util::future::join_all;
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::place;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};
 

@@ -3,7 +3,7 @@
 
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::api::RequestError;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, customer, live, session};
 

@@ -7,8 +7,8 @@ use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Phase, Rejection};
 use holdfast_shard_api::api::{Principal, RequestError};
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{self, Options};
 
 use super::harness::{Answer, Clock, Node, accepted, auditor, customer, live, session, staff};
 
@@ -96,13 +96,11 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
 async fn until_archived(node: &Node, id: SessionId) {
     loop {
         let attached = node.router.page(super::harness::auditor(), id, Seq(0), 1).await.unwrap();
-        let store: &dyn holdfast_store::store::rows::Rows = &*node.store;
-        let heads = holdfast_store::store::rows::Slice {
-            table: holdfast_store::store::rows::Table::Heads,
-            partition: holdfast_store::store::journal::keys::journal(
-                &holdfast_base::types::JournalId::Session(id),
-            )
-            .into(),
+        let store: &dyn holdfast_store::rows::Rows = &*node.store;
+        let heads = holdfast_store::rows::Slice {
+            table: holdfast_store::rows::Table::Heads,
+            partition: holdfast_store::journal::keys::journal(&holdfast_base::types::JournalId::Session(id))
+                .into(),
             from: bytes::Bytes::new(),
             to: None,
             limit: 1,

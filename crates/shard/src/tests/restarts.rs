@@ -10,7 +10,7 @@ use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{AfterLeave, Event};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::Summary;
-use holdfast_store::store::rows::embedded::disk::{Disk, SeededRng};
+use holdfast_store::rows::embedded::disk::{Disk, SeededRng};
 
 use super::harness::{Clock, Node, auditor, customer, live, session, staff};
 

@@ -7,8 +7,8 @@ use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId};
 use holdfast_domain::session::event::Notice;
 use holdfast_domain::session::input::Act;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, auditor, create_act, customer, live, session, staff};
 

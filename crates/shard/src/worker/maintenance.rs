@@ -12,8 +12,8 @@ use futures_util::future::select;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::lists::ListClock;
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::lists::ListClock;
 use parking_lot::Mutex;
 
 use super::WorkerServices;

@@ -48,10 +48,10 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{ToMatchmaker, ToSession, WorkerMessage};
 use holdfast_shard_api::api::outbound::Answer;
 use holdfast_shard_api::history::reading::Opened;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::lists::{ActiveList, ListClock};
-use holdfast_store::store::reading::Active;
-use holdfast_store::store::rows::{Batch, BoxFuture, Mutation, ReadError, WriteError};
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::lists::{ActiveList, ListClock};
+use holdfast_store::reading::Active;
+use holdfast_store::rows::{Batch, BoxFuture, Mutation, ReadError, WriteError};
 
 use self::journal::{JournalState, Journals, PendingInput};
 use self::publish::Replaced;

@@ -10,8 +10,8 @@ use holdfast_domain::session::input::ReservationReply;
 use holdfast_domain::session::{Presence, Rejection, Session};
 use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::{Delivery, RequestError};
-use holdfast_store::store::journal::lists::ListPosition;
-use holdfast_store::store::rows::FenceState;
+use holdfast_store::journal::lists::ListPosition;
+use holdfast_store::rows::FenceState;
 
 use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
 use super::read::needs_page;

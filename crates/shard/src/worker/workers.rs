@@ -11,8 +11,8 @@ use futures_util::future::{Either, join, select};
 use holdfast_runtime::{mpsc, oneshot};
 use holdfast_shard_api::api::messages::WorkerMessage;
 use holdfast_shard_api::api::place;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::journal::Epoch;
+use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 
 use crate::directory::Directory;

@@ -14,7 +14,7 @@ use holdfast_reports::local::{PERIOD_DAYS_MAX, Period, Zone};
 use holdfast_reports::table::{Format, TableWriter};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
-use holdfast_store::store::rows::Batch;
+use holdfast_store::rows::Batch;
 use jiff::civil::{Date, date};
 use jiff::{Timestamp, ToSpan as _};
 

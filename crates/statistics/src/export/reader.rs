@@ -9,7 +9,7 @@ use holdfast_base::types::JournalId;
 use holdfast_reports::local::Period;
 use holdfast_reports::table::Cell;
 use holdfast_reports::{IntervalRow, Quarter};
-use holdfast_store::store::rows::{Row, Rows};
+use holdfast_store::rows::{Row, Rows};
 
 use super::datasets::{Closed, Entry};
 use super::{Dataset, ExportError};

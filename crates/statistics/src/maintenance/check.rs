@@ -11,8 +11,8 @@ use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_reports::{Day, IntervalRow, Quarter};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
-use holdfast_store::store::changes::ChangeState;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::changes::ChangeState;
+use holdfast_store::rows::ReadError;
 
 use super::derive::{CONCURRENT_JOURNALS, Deriver, Events, Target};
 use super::names;

@@ -12,7 +12,7 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_reports::{Day, IntervalRow, Quarter};
 use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
-use holdfast_store::store::changes::{Change, ChangeState, Subject};
+use holdfast_store::changes::{Change, ChangeState, Subject};
 use tokio::sync::Mutex;
 
 use crate::aggregate::{self, AgentContext, Aggregate, DEFINITION_VERSION, Versions};

@@ -9,7 +9,7 @@ use futures_util::{StreamExt, stream};
 use holdfast_reports::{Day, Quarter};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::background::Lease;
-use holdfast_store::store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
+use holdfast_store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
 
 use super::derive::Update;
 use super::finalize::Waiting;

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use holdfast_reports::Day;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
+use holdfast_store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
 
 use super::walk::{Days, Purpose, WalkProgress};
 use crate::progress::Progress;

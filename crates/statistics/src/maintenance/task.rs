@@ -13,9 +13,9 @@ use holdfast_reports::Day;
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
-use holdfast_store::store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
+use holdfast_store::reading;
+use holdfast_store::rows::Rows;
 use jiff::tz::TimeZone;
 use tokio::sync::Mutex;
 

@@ -7,8 +7,8 @@ use holdfast_base::types::{JournalId, SessionId};
 use holdfast_reports::local::Period;
 use holdfast_reports::metric::{Figure, Options, Subject};
 use holdfast_reports::{Day, IntervalRow, Quarter, Vector};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::journal::keys;
+use holdfast_store::rows::Rows;
 
 use super::reading::RollupReader;
 use super::{INTERVAL_ROWS_MAX, QueryError, Selection};

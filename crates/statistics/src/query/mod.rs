@@ -10,10 +10,9 @@ mod report;
 mod selection;
 mod table;
 
-use holdfast_reports::encoding::DecodeError;
-use holdfast_store::store::rows::ReadError;
-
 pub use drill_down::{Contribution, ContributionPage, Cursor, DrillDown};
+use holdfast_reports::encoding::DecodeError;
+use holdfast_store::rows::ReadError;
 pub use report::{Report, ReportRow, report, totals_by_unit};
 pub use selection::Selection;
 

@@ -6,7 +6,7 @@ use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use holdfast_reports::{Day, Quarter, Vector};
-use holdfast_store::store::rows::{ReadError, Row, Rows};
+use holdfast_store::rows::{ReadError, Row, Rows};
 
 use super::selection::{Selection, Source};
 use super::{QueryError, ROLLUP_BYTES_MAX};

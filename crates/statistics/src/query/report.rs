@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_reports::local::{Interval, Intervals, Period, Step};
 use holdfast_reports::{Day, Dimension, IntervalRow, Vector};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::reading::{Pages, Rollup, RollupReader};
 use super::{INTERVAL_ROWS_MAX, QueryError, REPORT_ROWS_MAX, Selection};

@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use holdfast_base::types::JournalId;
 use holdfast_reports::Quarter;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::{Mutation, ReadError, Rows, Table};
+use holdfast_store::journal::keys;
+use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use super::{Range, after};
 

@@ -16,8 +16,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::limits;
-use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
-
+use holdfast_store::rows::{ReadError, Row, Rows, Slice, Table};
 pub use intervals::{interval_mutation, read_interval, read_intervals};
 pub use keys::{Resolution, RollupKey};
 pub use rollups::{DayRollups, RollupChange};

@@ -11,7 +11,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::JournalId;
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
 use holdfast_reports::{Day, Dimension, IntervalRow, Quarter, Vector};
-use holdfast_store::store::rows::{Mutation, ReadError, Row, Rows, Table};
+use holdfast_store::rows::{Mutation, ReadError, Row, Rows, Table};
 
 use super::entry;
 use super::intervals::read_intervals;

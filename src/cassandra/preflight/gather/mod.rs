@@ -9,8 +9,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_encryption::rows::{MARKER, RowCipher};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::codec::cluster::{Cluster, KEY};
-use holdfast_store::store::rows::{FenceKey, Table, fences};
+use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::rows::{FenceKey, Table, fences};
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_store::store::codec::cluster::Cluster;
-use holdfast_store::store::rows::Table;
+use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::rows::Table;
 
 use super::checks::{CODES, run, thresholds};
 use super::facts::{ClusterConfig, Facts, Fences, Server, ServerInfo, TableOptions};

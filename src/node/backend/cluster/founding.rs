@@ -22,8 +22,8 @@ use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation::{self, GenerationError};
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster_node};
-use holdfast_store::store::codec::cluster::Cluster as Row;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::cluster_rows::Cluster as Row;
+use holdfast_store::rows::Rows;
 
 use super::super::super::config::{Found, Settings};
 use super::super::super::lifecycle::Lifecycle;

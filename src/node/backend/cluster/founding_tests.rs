@@ -10,7 +10,7 @@ use holdfast_cluster::transport::local::Network;
 use holdfast_outbound::decisions::Location;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
-use holdfast_store::store::rows::{
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Slice, Swap, Table, WriteError,
     WriteRejection,
 };
@@ -282,7 +282,7 @@ async fn wiped_nodes_bootstrap_again_after_refound() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
-    use holdfast_store::store::codec::cluster::{Cluster as Row, KEY};
+    use holdfast_store::cluster_rows::{Cluster as Row, KEY};
     let rows = store();
     let row = Row { generation: 3, fenced_below: 3, shards: 4, secret: [7; 32], replication: None };
     let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));

@@ -35,7 +35,7 @@ use holdfast_shard::membership::Isolated;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 use secrecy::ExposeSecret as _;
 
 use self::admin::RaftAdmin;

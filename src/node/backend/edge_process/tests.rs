@@ -14,7 +14,7 @@ use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, P
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::api::place;
-use holdfast_store::store::rows::{BoxFuture, Rows};
+use holdfast_store::rows::{BoxFuture, Rows};
 use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 use tempfile::TempDir;

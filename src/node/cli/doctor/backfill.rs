@@ -1,8 +1,8 @@
 //! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
 
 use holdfast_metrics::table::BACKFILL_REACHED;
-use holdfast_store::store::contacts::{Backfill, keys, rows};
-use holdfast_store::store::rows::Table;
+use holdfast_store::contacts::{Backfill, keys, rows};
+use holdfast_store::rows::Table;
 
 use super::machine::PAGE;
 use crate::cassandra::preflight::Finding;

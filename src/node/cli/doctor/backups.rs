@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::status::{self, StoreStatus};
+use holdfast_store::rows::Table;
+use holdfast_store::status::{self, StoreStatus};
 
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;

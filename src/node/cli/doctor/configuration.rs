@@ -2,7 +2,7 @@
 
 use holdfast_config::center::version::VersionRow;
 use holdfast_shard_api::config::versions::{KIND, text_partition};
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 
 use crate::cassandra::preflight::gather::RowReader;
 

@@ -3,9 +3,9 @@
 use holdfast_encryption::keys::{Key, ROW_KEY};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_metrics::table::ENCRYPTION_KEYS;
-use holdfast_store::store::codec::cluster;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::embedded::{self, Options};
+use holdfast_store::cluster_rows;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::embedded::{self, Options};
 use scylla::statement::Consistency;
 
 use super::machine;
@@ -22,7 +22,7 @@ pub(super) async fn of_cassandra(
     settings: &Settings,
     reader: RowReader<'_>,
 ) -> (Vec<Finding>, Option<RowCipher>) {
-    let cluster = reader.read(Table::Cluster, cluster::KEY, Some(Consistency::LocalSerial)).await;
+    let cluster = reader.read(Table::Cluster, cluster_rows::KEY, Some(Consistency::LocalSerial)).await;
     let key_row = reader.read(Table::Cluster, ROW_KEY, Some(Consistency::LocalSerial)).await;
     let (Ok(cluster), Ok(key_row)) = (cluster, key_row) else { return (Vec::new(), None) };
     let keys = unlock(&settings.encryption, cluster, key_row).await;

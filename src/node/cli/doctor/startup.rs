@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::rows::embedded::ReadOnlyStore;
+use holdfast_store::rows::Rows;
+use holdfast_store::rows::embedded::ReadOnlyStore;
 
 use super::backups;
 use crate::cassandra::preflight::Finding;

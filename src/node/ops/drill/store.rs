@@ -8,7 +8,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::limits::DRILL_SILENCE_MS;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::rows::{
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };

@@ -1,7 +1,7 @@
 //! Tests the drill lock, and the faults of the store and the clock.
 
 use holdfast_runtime::{SystemRuntime, system_clock};
-use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Rows, WriteError, WriteRejection};
+use holdfast_store::rows::{Batch, FenceKey, FenceState, Rows, WriteError, WriteRejection};
 
 use super::store::{FaultyStore, StoreFault, end, trouble};
 use super::*;

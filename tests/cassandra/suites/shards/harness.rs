@@ -20,8 +20,8 @@ use holdfast_shard::generation::GenerationError;
 use holdfast_shard::{LocalSettings, Shards, StartError};
 use holdfast_shard_api::api::outbound::NoOutbound;
 use holdfast_shard_api::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
-use holdfast_store::store::codec::cluster::{Cluster, KEY};
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::rows::{Rows, Table};
 
 use crate::keyspace;
 use crate::salted_rows::SaltedRows;

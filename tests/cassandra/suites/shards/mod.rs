@@ -10,8 +10,8 @@ use holdfast_domain::session::Phase;
 use holdfast_domain::session::input::Act;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::api::RequestError;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Rows as _;
+use holdfast_store::reading;
+use holdfast_store::rows::Rows as _;
 
 use self::harness::{Harness, Node, customer};
 use crate::contact_points;

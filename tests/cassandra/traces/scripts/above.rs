@@ -16,12 +16,12 @@ use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentI
 use holdfast_domain::agent::{AgentDay, DevicePresence};
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::input::Act;
+use holdfast_domain::stored;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::api::RequestError;
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::record::{self, Parts};
-use holdfast_store::store::rows::{Mutation, Rows, Table};
+use holdfast_store::journal::record::{self, Parts};
+use holdfast_store::rows::{Mutation, Rows, Table};
 use tokio::sync::Notify;
 
 use super::super::owner::Owner;
@@ -93,10 +93,10 @@ fn without_ids(mutation: &mut Mutation) {
     let mut parts = Parts::default();
     let any = holdfast_base::types::JournalId::Session(SessionId([0; 16]));
     for (seq, body) in record::read_part(value).expect("the record part should decode") {
-        let mut event = codec::decode_event(seq, &body).expect("the event should decode");
+        let mut event = stored::decode_event(seq, &body).expect("the event should decode");
         event.id = None;
         let mut body = Vec::new();
-        codec::encode_event(&event, &mut body);
+        stored::encode_event(&event, &mut body);
         assert!(parts.push(&any, seq, body.into()).is_none(), "the events should still fit into one part");
     }
     let Some(Mutation::Put { value: shorter, .. }) = parts.close(&any) else { return };

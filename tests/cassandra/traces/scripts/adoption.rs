@@ -4,11 +4,11 @@
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_base::types::Seq;
-use holdfast_store::store::journal::adopt::{self, Read};
-use holdfast_store::store::journal::epoch_start::EpochStart;
-use holdfast_store::store::journal::window::{self, Window};
-use holdfast_store::store::journal::{Epoch, keys};
-use holdfast_store::store::rows::Table;
+use holdfast_store::journal::adopt::{self, Read};
+use holdfast_store::journal::epoch_start::EpochStart;
+use holdfast_store::journal::window::{self, Window};
+use holdfast_store::journal::{Epoch, keys};
+use holdfast_store::rows::Table;
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

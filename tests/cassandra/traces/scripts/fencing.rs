@@ -3,7 +3,7 @@
 //!
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
-use holdfast_store::store::rows::{FenceKey, fences};
+use holdfast_store::rows::{FenceKey, fences};
 
 use super::super::flight::Flight;
 use super::super::owner::Owner;

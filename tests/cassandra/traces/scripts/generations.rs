@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_shard::generation;
-use holdfast_store::store::codec::cluster::{Cluster, KEY};
-use holdfast_store::store::rows::{FenceKey, Rows, Table, WriteError};
+use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::rows::{FenceKey, Rows, Table, WriteError};
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

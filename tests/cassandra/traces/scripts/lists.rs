@@ -2,7 +2,7 @@
 //!
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
-use holdfast_store::store::journal::lists::ListClock;
+use holdfast_store::journal::lists::ListClock;
 
 use super::super::flight::Flight;
 use super::super::owner::Owner;

@@ -5,7 +5,7 @@
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_store::store::journal::lists::{ActiveList, ListPosition};
+use holdfast_store::journal::lists::{ActiveList, ListPosition};
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

@@ -3,9 +3,9 @@
 //!
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
-use holdfast_store::store::journal::lists::stamp;
-use holdfast_store::store::journal::{keys, record};
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::journal::lists::stamp;
+use holdfast_store::journal::{keys, record};
+use holdfast_store::rows::{Mutation, Table};
 
 use super::super::flight::Flight;
 use super::super::owner::Owner;

@@ -3,9 +3,9 @@
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_base::types::Seq;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::adopt::Read;
-use holdfast_store::store::journal::row::Stored;
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::adopt::Read;
+use holdfast_store::journal::row::Stored;
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

@@ -3,11 +3,11 @@
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_base::types::Seq;
-use holdfast_store::store::journal::ids::{self, IdLookup, Ids};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::window;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::journal::ids::{self, IdLookup, Ids};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::window;
+use holdfast_store::reading;
+use holdfast_store::rows::Rows;
 
 use super::super::owner::Owner;
 use super::super::testbed::Play;

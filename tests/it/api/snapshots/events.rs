@@ -6,8 +6,8 @@ use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Notice,
     OfferEnd, Party, SessionInit, StopReason, UnknownEvent,
 };
+use holdfast_domain::stored::decode_event;
 use holdfast_outbound::json::event::EventJson;
-use holdfast_store::store::codec::decode_event;
 
 /// Every stored form of an event. A new kind gets a golden line there, and then needs snapshot lines here.
 fn golden() -> impl Iterator<Item = (String, Event)> {

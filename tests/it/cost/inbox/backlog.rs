@@ -8,12 +8,12 @@ use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_domain::session::{Excerpt, Head, Inbox, Mark, ParkStage, Parking, Preview, RecordState};
+use holdfast_domain::stored::encode_head;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::history::records::month as record_month;
 use holdfast_shard_api::history::workbins::{Hint as ListHint, rows as dated_workbin_rows};
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::journal::record;
-use holdfast_store::store::rows::{Batch, Mutation, Rows};
+use holdfast_store::journal::record;
+use holdfast_store::rows::{Batch, Mutation, Rows};
 use serde_json::json;
 use tokio::task::JoinHandle;
 

@@ -12,11 +12,11 @@ use axum::http::Request;
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time, WorkbinId};
 use holdfast_domain::session::event::OnDue;
 use holdfast_domain::session::{Head, ParkStage, Parking, Session};
+use holdfast_domain::stored::encode_head;
 use holdfast_runtime::Runtime as _;
 use holdfast_shard_api::history::workbins::rows as dated_workbin_rows;
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::journal::record::put_head;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::journal::record::put_head;
+use holdfast_store::rows::{Mutation, Table};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 

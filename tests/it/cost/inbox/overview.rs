@@ -1,7 +1,7 @@
 //! What the backlog of the reports costs.
 
 use holdfast_runtime::Runtime as _;
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;

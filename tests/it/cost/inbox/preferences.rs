@@ -10,7 +10,7 @@ use holdfast_shard_api::config::accounts::preferences::{
     NotificationSettings, PushDevice, update_notifications,
 };
 use holdfast_shard_api::config::passwords::password_mark;
-use holdfast_store::store::rows::Table;
+use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;

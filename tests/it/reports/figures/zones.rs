@@ -3,8 +3,8 @@
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_reports::{Day, Dimensions, IntervalRow, Measure, Quarter};
 use holdfast_statistics::rows::{DayRollups, interval_mutation};
-use holdfast_store::store::rows::embedded::{self, Options};
-use holdfast_store::store::rows::{Batch, Rows};
+use holdfast_store::rows::embedded::{self, Options};
+use holdfast_store::rows::{Batch, Rows};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 

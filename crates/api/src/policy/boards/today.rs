@@ -16,7 +16,7 @@ use holdfast_runtime::watch;
 use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 
 use crate::policy::{ApiState, Permission, Rights};

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_store::store::contacts::ContactReader;
+use holdfast_store::contacts::ContactReader;
 
 use super::errors::unavailable;
 use crate::http::Params;

@@ -25,7 +25,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;
 use holdfast_shard_api::api::background::supplied::supplied_by;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
-use holdfast_store::store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
+use holdfast_store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 
 use self::errors::{problem, unavailable};
 use self::find::find_contacts;

@@ -11,7 +11,7 @@ use holdfast_domain::contact::{IdentifierKind, Policy, SearchTerm, search_identi
 use holdfast_indexer::query_parts;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_search::{Id, Query};
-use holdfast_store::store::contacts::ContactReader;
+use holdfast_store::contacts::ContactReader;
 
 use crate::http::Params;
 use crate::http::params::ParamValue;

@@ -15,8 +15,8 @@ use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use holdfast_shard_api::history::records::matches as record_matches;
-use holdfast_store::store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
+use holdfast_store::rows::Rows;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -11,7 +11,7 @@ use holdfast_domain::session::Head;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use holdfast_shard_api::history::records::matches as record_matches;
-use holdfast_store::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
+use holdfast_store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 
 use super::scan::readable;
 use crate::http::Params;

@@ -2,7 +2,7 @@
 
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_statistics::query::QueryError;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 /// The response when the store cannot be read.
 pub(crate) fn unavailable(error: ReadError) -> Problem {

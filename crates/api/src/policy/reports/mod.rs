@@ -16,7 +16,7 @@ use holdfast_reports::local::{Period, Step};
 use holdfast_statistics::export::{Dataset, DatasetReader};
 use holdfast_statistics::progress::{self, Status};
 use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Report, Selection};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use self::errors::{query_problem, unavailable};
 use super::conversation::own_summary;

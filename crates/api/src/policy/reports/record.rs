@@ -5,7 +5,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_statistics::aggregate::{Breakdown, Versions};
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 use super::errors::unavailable;
 use crate::policy::{Permission, Rights};

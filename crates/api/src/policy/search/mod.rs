@@ -12,7 +12,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
 use holdfast_search::{Hit, Id};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 pub use self::indexes::{Indexes, SearchPeers};
 use super::contacts::errors::unavailable;

@@ -6,8 +6,8 @@ use holdfast_domain::contact::{Contact, Identifier};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::history::claims;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::ReadError;
 
 use super::unavailable;
 use crate::http::Params;

@@ -18,7 +18,7 @@ use axum::Router;
 use axum::routing::{get, post};
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use crate::policy::ApiState;
 use crate::policy::files::import::ChannelFiles;

@@ -10,8 +10,8 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Channel;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 

@@ -39,7 +39,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::{Principal, StaffRouter};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 

@@ -19,11 +19,11 @@ use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_shard_api::config::accounts::preferences::{self, NotificationSettings};
 use holdfast_shard_api::config::accounts::security as account_security;
-use holdfast_store::store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::reading;
-use holdfast_store::store::revisions::Watch;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table};
+use holdfast_store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::reading;
+use holdfast_store::revisions::Watch;
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Table};
 
 use self::pending::AGE_MAX;
 pub use self::pending::{Digest, Pending, Reason, Recipient, Topic};

@@ -18,8 +18,8 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::JournalSource;
 use holdfast_shard_api::config::documents::Documents;
 use holdfast_shard_api::config::off_thread;
-use holdfast_store::store::revisions::Watch;
-use holdfast_store::store::rows::{ReadError, Table, WriteError};
+use holdfast_store::revisions::Watch;
+use holdfast_store::rows::{ReadError, Table, WriteError};
 use parking_lot::Mutex;
 
 use self::embeddings::Embedded;

@@ -10,8 +10,8 @@ use holdfast_knowledge::catalog::{Catalog, Entry, Manifest};
 use holdfast_knowledge::vectors::Vector;
 use holdfast_shard_api::api::Document;
 use holdfast_shard_api::config::documents::Documents;
-use holdfast_store::store::reading::PartitionRows;
-use holdfast_store::store::rows::{Batch, Mutation, Rows, Slice, Table};
+use holdfast_store::reading::PartitionRows;
+use holdfast_store::rows::{Batch, Mutation, Rows, Slice, Table};
 use serde::de::DeserializeOwned;
 
 use super::Error;

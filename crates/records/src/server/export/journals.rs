@@ -6,12 +6,12 @@ use holdfast_base::types::{AgentId, JournalId, SessionId, Time};
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::EventKind;
+use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_statistics::transfer;
-use holdfast_store::store::addresses::StoredFlags;
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::erasure::{Marker, Stub};
-use holdfast_store::store::reading;
+use holdfast_store::addresses::StoredFlags;
+use holdfast_store::erasure::{Marker, Stub};
+use holdfast_store::reading;
 
 use super::Found;
 use super::large::Continuation;

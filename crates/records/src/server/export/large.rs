@@ -2,7 +2,7 @@
 //! import too, and otherwise one piece for each part of its record.
 
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_store::store::reading::{Proof, proof};
+use holdfast_store::reading::{Proof, proof};
 
 use super::Found;
 use crate::api::ExportPage;

@@ -10,12 +10,12 @@ use futures_util::{StreamExt as _, stream};
 use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, ContactId, JournalId, Time};
 use holdfast_domain::contact::Contact;
+use holdfast_domain::stored::access::{encode_binding, encode_person};
 use holdfast_shard_api::config::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_shard_api::config::passwords::password_overrides;
-use holdfast_store::store::changes::{List, ListWalk, Listed, Subject};
-use holdfast_store::store::codec::access::{encode_binding, encode_person};
-use holdfast_store::store::contacts::{keys, rows};
-use holdfast_store::store::rows::{Slice, Table};
+use holdfast_store::changes::{List, ListWalk, Listed, Subject};
+use holdfast_store::contacts::{keys, rows};
+use holdfast_store::rows::{Slice, Table};
 
 use self::large::{CONCURRENT_BYTES, Continuation};
 use super::{CONCURRENT_ENTRIES, Records, RecordsError};

@@ -13,8 +13,8 @@ use holdfast_domain::session::{Head, Session};
 use holdfast_shard_api::api::Principal;
 use holdfast_shard_api::api::background::erasure::Holds as _;
 use holdfast_shard_api::api::background::import::RecordImport;
-use holdfast_store::store::addresses::StoredFlags;
-use holdfast_store::store::reading;
+use holdfast_store::addresses::StoredFlags;
+use holdfast_store::reading;
 
 use super::{Failure, IN_USE, Import, Imported, difference, rejected};
 use crate::api::{EXPIRED, EntryResult, Outcome};

@@ -18,8 +18,8 @@ use holdfast_base::types::{JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_shard_api::api::background::import::{RecordImport, RecordImported};
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
-use holdfast_store::store::rows::WriteRejection;
+use holdfast_store::changes::{self, Change, ChangeState, Subject};
+use holdfast_store::rows::WriteRejection;
 use holdfast_text::masking::Masks;
 
 use super::{CONCURRENT_ENTRIES, Records, RecordsError};

@@ -7,8 +7,8 @@ use holdfast_base::codec::Row;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_domain::contact::{ContactErased, ContactErasure, SessionFacts};
 use holdfast_domain::session::Head;
-use holdfast_store::store::erasure::{Marker, Stub};
-use holdfast_store::store::rows::{ReadError, Table};
+use holdfast_store::erasure::{Marker, Stub};
+use holdfast_store::rows::{ReadError, Table};
 
 use crate::api::contacts::DirectoryError;
 use crate::api::{BoxFuture, RequestError};

@@ -5,10 +5,10 @@ use bytes::Bytes;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::session::Head;
+use holdfast_domain::stored::encode_head;
 use holdfast_runtime::oneshot;
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::journal::record::Parts;
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::journal::record::Parts;
+use holdfast_store::rows::Mutation;
 
 use crate::api::RequestError;
 

@@ -14,9 +14,9 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
-use holdfast_store::store::revisions::Watch;
-use holdfast_store::store::rows::{ReadError, Rows, Table};
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::revisions::Watch;
+use holdfast_store::rows::{ReadError, Rows, Table};
+use holdfast_store::status::StatusCell;
 
 pub use self::scan::{Scan, ScanPage, ScanPages};
 use super::{BoxFuture, RecordQuery};

@@ -4,7 +4,7 @@ use holdfast_domain::contact::SessionFacts;
 use holdfast_domain::contact::provenance::Supplied;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::{Head, Session};
-use holdfast_store::store::contacts::ContactReader;
+use holdfast_store::contacts::ContactReader;
 
 use super::{JournalSource, SourceError};
 

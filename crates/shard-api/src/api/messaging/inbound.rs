@@ -7,8 +7,8 @@ use holdfast_base::codec::Redacted;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_domain::session::content::Answer;
 use holdfast_domain::session::event::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit};
-use holdfast_store::store::addresses::AddressError;
-pub use holdfast_store::store::addresses::{AddressFlags, Block};
+use holdfast_store::addresses::AddressError;
+pub use holdfast_store::addresses::{AddressFlags, Block};
 
 use crate::api::{BoxFuture, RequestError};
 

@@ -3,8 +3,8 @@
 
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Binding;
-use holdfast_store::store::codec::access::{decode_binding, encode_binding};
-use holdfast_store::store::rows::Rows;
+use holdfast_domain::stored::access::{decode_binding, encode_binding};
+use holdfast_store::rows::Rows;
 
 use super::{Cell, unreadable};
 use crate::api::RequestError;

@@ -6,7 +6,7 @@ pub mod revocations;
 pub mod security;
 
 use bytes::Bytes;
-use holdfast_store::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError, WriteRejection};
+use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError, WriteRejection};
 
 use crate::api::RequestError;
 

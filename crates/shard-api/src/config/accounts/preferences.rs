@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{ReadError, Rows, Table};
+use holdfast_store::reading;
+use holdfast_store::rows::{ReadError, Rows, Table};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 

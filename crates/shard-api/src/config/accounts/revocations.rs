@@ -11,10 +11,10 @@ use holdfast_base::limits::STAFF_TOKEN;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
 use holdfast_config::center::sign_in::Revocation;
-use holdfast_store::store::codec::access::{decode_revocations, encode_revocations};
-use holdfast_store::store::reading;
-use holdfast_store::store::revisions::REVOCATIONS;
-use holdfast_store::store::rows::{ReadError, Row, Rows, Table};
+use holdfast_domain::stored::access::{decode_revocations, encode_revocations};
+use holdfast_store::reading;
+use holdfast_store::revisions::REVOCATIONS;
+use holdfast_store::rows::{ReadError, Row, Rows, Table};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{ATTEMPTS, CONTENDED, Cell, preferences, unreadable};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 use super::{COUNT_AGE, ListReader};
 use crate::api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};

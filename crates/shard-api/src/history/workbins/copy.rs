@@ -6,8 +6,8 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 use holdfast_base::limits::RECORDS_PAGE;
 use holdfast_base::types::WorkbinId;
-use holdfast_store::store::reading::PartitionRows;
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Table};
+use holdfast_store::reading::PartitionRows;
+use holdfast_store::rows::{Batch, Mutation, ReadError, Table};
 
 use super::{Hint, ListReader};
 use crate::history::list_rows::{List, put};

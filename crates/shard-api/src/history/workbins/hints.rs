@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_domain::session::{Head, Mark};
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::rows::Mutation;
 
 use crate::api::parking::UnitList;
 use crate::history::list_rows::{Key, List};

@@ -16,8 +16,8 @@ use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time, WorkbinEntry};
 use holdfast_domain::session::{FollowUp, Head, Rejection};
 use holdfast_runtime::Runtime;
-use holdfast_store::store::contacts::ContactReader;
-use holdfast_store::store::rows::{Mutation, ReadError, Rows};
+use holdfast_store::contacts::ContactReader;
+use holdfast_store::rows::{Mutation, ReadError, Rows};
 use parking_lot::Mutex;
 
 pub use self::hints::Hint;

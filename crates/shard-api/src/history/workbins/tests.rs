@@ -8,11 +8,11 @@ use std::time::Duration;
 use holdfast_base::types::{JournalId, Seq, WorkbinId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::{FollowUpReason, ParkStage, Parking, Session};
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::record::put_head;
-use holdfast_store::store::rows::Batch;
-use holdfast_store::store::rows::doubles::{FaultyRows, Memory};
+use holdfast_domain::stored::encode_head;
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::record::put_head;
+use holdfast_store::rows::Batch;
+use holdfast_store::rows::doubles::{FaultyRows, Memory};
 
 use super::*;
 

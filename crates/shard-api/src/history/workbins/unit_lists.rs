@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::WorkbinId;
 use holdfast_config::center::Center;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 use super::hints::{Hint, Label};
 use super::{COUNT_AGE, ListReader, PAGE_AGE, bounds};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{PartyId, Seq, Time};
-use holdfast_store::store::journal::Epoch;
+use holdfast_store::journal::Epoch;
 use proptest::option;
 use proptest::prelude::*;
 

@@ -8,7 +8,7 @@ use holdfast_config::center::FileRejection;
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{CapacityDemand, Redirect, Reopened, SendHistory};
-use holdfast_store::store::journal::Epoch;
+use holdfast_store::journal::Epoch;
 use proptest::prelude::*;
 use proptest::sample::select;
 

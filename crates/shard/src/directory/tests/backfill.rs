@@ -9,10 +9,10 @@ use holdfast_domain::session::{Head, RecordState, Session};
 use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::history::records::{clear_list, month};
-use holdfast_store::store::journal::record::{self, index_partition};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::doubles::Fault;
-use holdfast_store::store::rows::{Batch, Rows, Table};
+use holdfast_store::journal::record::{self, index_partition};
+use holdfast_store::reading;
+use holdfast_store::rows::doubles::Fault;
+use holdfast_store::rows::{Batch, Rows, Table};
 
 use super::{
     Arc, Embedded, FaultyRows, Node, Owner, SHARDS, UNIT, email, empty_store, eventually, is_of_directory,

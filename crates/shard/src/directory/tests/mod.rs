@@ -16,10 +16,10 @@ use holdfast_domain::contact::{
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::contacts::{DirectoryError, identification};
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
-use holdfast_store::store::rows::doubles::FaultyRows;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_store::rows::doubles::FaultyRows;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 
 use crate::start;
 use crate::tests::harness::{self, Clock, Node, SHARDS, session};
@@ -137,17 +137,17 @@ impl Owner {
                 HistoryEntry::Item(item) => item.title,
             }));
             let Some(cursor) = page.cursor else { return all };
-            query.cursor = holdfast_store::store::contacts::HistoryCursor::parse(&cursor.to_string());
+            query.cursor = holdfast_store::contacts::HistoryCursor::parse(&cursor.to_string());
             assert_eq!(query.cursor, Some(cursor));
         }
     }
 }
 
-fn is_of_directory(mutation: &holdfast_store::store::rows::Mutation) -> bool {
-    use holdfast_store::store::rows::{Mutation, Table};
+fn is_of_directory(mutation: &holdfast_store::rows::Mutation) -> bool {
+    use holdfast_store::rows::{Mutation, Table};
     match mutation {
         Mutation::Put { table: Table::RecordHeads, clustering, .. } => {
-            *clustering == holdfast_store::store::contacts::keys::LINK
+            *clustering == holdfast_store::contacts::keys::LINK
         }
         Mutation::Put { table, .. } | Mutation::Delete { table, .. } => *table == Table::Contacts,
         Mutation::DeletePartition { .. } => false,

@@ -7,8 +7,8 @@ use holdfast_base::types::{AgentId, ContactId, Seq, Time};
 use holdfast_domain::contact::{
     Change, ContactError, ContactTags, Edit, Identifier, Identify, NewItem, SessionFacts, Written,
 };
-use holdfast_store::store::changes::{FeedScan, List, ListWalk, Subject};
-use holdfast_store::store::contacts::HistoryQuery;
+use holdfast_store::changes::{FeedScan, List, ListWalk, Subject};
+use holdfast_store::contacts::HistoryQuery;
 
 use super::{Owner, UNIT, email, eventually, phone, plain};
 use crate::tests::harness::{live, session};

@@ -14,8 +14,8 @@ use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, StaffRouter};
 use holdfast_shard_api::wire::Answer as Read;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
 
 use crate::fence::CheckPace;

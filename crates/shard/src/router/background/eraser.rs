@@ -15,9 +15,9 @@ use holdfast_shard_api::api::nodes::Method;
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, Principal, RequestError};
 use holdfast_shard_api::wire::Answer;
-use holdfast_store::store::erasure::{Inventory, Marker, Stub};
-use holdfast_store::store::reading::{self, Proof};
-use holdfast_store::store::rows::{ReadError, Table};
+use holdfast_store::erasure::{Inventory, Marker, Stub};
+use holdfast_store::reading::{self, Proof};
+use holdfast_store::rows::{ReadError, Table};
 
 use crate::router::OwnerSearch;
 use crate::router::staff::Sender;

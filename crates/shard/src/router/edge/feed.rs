@@ -16,7 +16,7 @@ use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
-use holdfast_store::store::status::{Phase, StatusCell};
+use holdfast_store::status::{Phase, StatusCell};
 
 use crate::membership::Isolated;
 

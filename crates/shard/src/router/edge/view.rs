@@ -17,7 +17,7 @@ use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
 use crate::membership::Isolated;

@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{
     ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
 };
 use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
-use holdfast_store::store::addresses::{event_id, message_id};
+use holdfast_store::addresses::{event_id, message_id};
 use holdfast_text::normalize::line;
 
 use super::Inbox;

@@ -9,7 +9,7 @@ use holdfast_domain::session::event::Actor;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};
-use holdfast_store::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
+use holdfast_store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 
 use super::Inbox;
 use super::parent::Parent;

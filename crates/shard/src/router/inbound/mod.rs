@@ -36,7 +36,7 @@ use holdfast_shard_api::api::messaging::inbound::{
     SpamStatus, ThreadState,
 };
 use holdfast_shard_api::api::{BoxFuture, RequestError};
-use holdfast_store::store::addresses::{AddressBook, AddressRows, Latest};
+use holdfast_store::addresses::{AddressBook, AddressRows, Latest};
 
 use super::staff::{NodeRouter, Sender, for_node_routers};
 use crate::services::NodeServices;

@@ -10,7 +10,7 @@ use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
 };
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::store::addresses::{AddressRows, Latest, event_id};
+use holdfast_store::addresses::{AddressRows, Latest, event_id};
 
 use super::consent::{self, Signal};
 use super::email::UNMATCHED;

@@ -7,7 +7,7 @@ use holdfast_domain::session::email;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::SpamStatus;
 use holdfast_shard_api::history::related::Relation;
-use holdfast_store::store::addresses::SpamMark;
+use holdfast_store::addresses::SpamMark;
 
 use super::Inbox;
 

@@ -14,8 +14,8 @@ use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_shard_api::history::threads::successor;
-use holdfast_store::store::addresses::{AddressRows, Latest};
-use holdfast_store::store::erasure::message_ids;
+use holdfast_store::addresses::{AddressRows, Latest};
+use holdfast_store::erasure::message_ids;
 
 use super::Inbox;
 use super::email::UNMATCHED;

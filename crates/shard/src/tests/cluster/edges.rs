@@ -17,7 +17,7 @@ use holdfast_shard_api::api::nodes::{Method, Peers as _};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
 use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
-use holdfast_store::store::journal::Epoch;
+use holdfast_store::journal::Epoch;
 
 use super::super::harness::{accepted, create_act, customer, session, staff};
 use super::fleet::{Edge, Fleet};

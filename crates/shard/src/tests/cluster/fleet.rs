@@ -22,7 +22,7 @@ use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_shard_api::api::{BoxFuture, SessionRouter, StaffRouter};
-use holdfast_store::store::rows::embedded::Embedded;
+use holdfast_store::rows::embedded::Embedded;
 use parking_lot::Mutex;
 use tokio::task::AbortHandle;
 

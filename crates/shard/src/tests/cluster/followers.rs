@@ -12,10 +12,10 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::api::{Delivery, Mailbox, RequestError, place};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::contract::whole;
-use holdfast_store::store::rows::embedded::Embedded;
-use holdfast_store::store::rows::{Rows as _, Table};
+use holdfast_store::journal::keys;
+use holdfast_store::rows::contract::whole;
+use holdfast_store::rows::embedded::Embedded;
+use holdfast_store::rows::{Rows as _, Table};
 
 use super::super::harness::{accepted, customer, session, staff};
 use super::fleet::{Fleet, Member};

@@ -24,8 +24,8 @@ use holdfast_base::types::{MessageId, SessionId};
 use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
 use holdfast_shard_api::api::{RequestError, StaffRouter};
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
 
 use self::fleet::{Fleet, Member};

@@ -12,7 +12,7 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, StepState};
 use holdfast_domain::session::input::{Act, BotAct};
 use holdfast_domain::session::outbound::{OutboundRequest, Turn};
 use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 
 use super::super::harness::{accepted, auditor, center, customer, session};

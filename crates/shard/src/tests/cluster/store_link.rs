@@ -11,8 +11,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_runtime::{SystemRuntime, watch};
-use holdfast_store::store::rows::embedded::Embedded;
-use holdfast_store::store::rows::{
+use holdfast_store::rows::embedded::Embedded;
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };

@@ -17,10 +17,10 @@ use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload, Se
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
 use holdfast_shard_api::api::{StaffRouter, place};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::BoxFuture;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Options, open_at};
+use holdfast_store::reading;
+use holdfast_store::rows::BoxFuture;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Options, open_at};
 use parking_lot::Mutex;
 
 use super::harness::{Clock, Node, SHARDS, center};

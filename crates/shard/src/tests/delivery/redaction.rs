@@ -9,9 +9,9 @@ use holdfast_domain::session::event::{CharRange, DeliveryReason, MessageRedacted
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Table;
+use holdfast_store::journal::keys;
+use holdfast_store::reading;
+use holdfast_store::rows::Table;
 
 use super::super::harness::{Node, accepted, auditor, customer, live, session};
 use super::channel::reply;

@@ -8,8 +8,8 @@ use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundKind};
-use holdfast_store::store::rows::doubles::Fault;
-use holdfast_store::store::rows::embedded::disk::SeededRng;
+use holdfast_store::rows::doubles::Fault;
+use holdfast_store::rows::embedded::disk::SeededRng;
 
 use super::{CANARY, Owner};
 use crate::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};

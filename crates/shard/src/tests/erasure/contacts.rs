@@ -9,9 +9,9 @@ use holdfast_domain::contact::{
     Change, ChangeRequest, ContactErasure, ContactError, Identify, NewItem, Written,
 };
 use holdfast_shard_api::api::contacts::DirectoryError;
-use holdfast_store::store::changes::{ChangeState, FeedScan, Subject};
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::Fault;
+use holdfast_store::changes::{ChangeState, FeedScan, Subject};
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::Fault;
 
 use super::{CANARY, Owner};
 use crate::directory::tests::{email, identify};

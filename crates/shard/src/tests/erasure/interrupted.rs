@@ -8,8 +8,8 @@ use futures_util::future::{Either, join, select};
 use holdfast_base::types::JournalId;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{RecordQuery, RequestError};
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::Fault;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::Fault;
 
 use super::store::Store;
 use super::{CANARY, ERASED, FILE_KEY, Owner};

@@ -18,11 +18,11 @@ use holdfast_domain::session::event::Notice;
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
 use holdfast_shard_api::api::{BoxFuture, RecordQuery, RequestError, place};
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::monthly::ListWriter;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::FaultyRows;
+use holdfast_store::erasure::Marker;
+use holdfast_store::monthly::ListWriter;
+use holdfast_store::reading;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::FaultyRows;
 use parking_lot::Mutex;
 
 use self::store::Store;

@@ -5,12 +5,12 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::history::records::month;
-use holdfast_store::store::changes::{List, ListWalk, Subject};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::journal::record::{self, index_key, index_partition};
-use holdfast_store::store::monthly::{BUCKET, BUSY_AFTER};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, Rows, Table};
+use holdfast_store::changes::{List, ListWalk, Subject};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::journal::record::{self, index_key, index_partition};
+use holdfast_store::monthly::{BUCKET, BUSY_AFTER};
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, Rows, Table};
 
 use super::{Arc, CANARY, Clock, Owner, Store, until};
 use crate::tests::harness::{accepted, auditor, center, create_act, customer, live, session};

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
-use holdfast_store::store::rows::{
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };

@@ -13,7 +13,7 @@ use holdfast_domain::session::{Phase, Rejection};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, auditor, center, live};
 

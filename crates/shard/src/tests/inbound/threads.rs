@@ -12,10 +12,10 @@ use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,
 };
 use holdfast_shard_api::api::request::Request;
-use holdfast_store::store::addresses::{AddressBook, Latest};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
+use holdfast_store::addresses::{AddressBook, Latest};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Table};
 
 use super::super::harness::{Clock, accepted, auditor, create_act, customer, live, session};
 use super::{Inbox, KIM, stored, text, until, with_inbox};

@@ -9,11 +9,11 @@ use futures_util::future::{join, try_join_all};
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
+use holdfast_domain::stored;
 use holdfast_shard_api::api::{RequestError, place};
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::record::{RecordHead, put_head};
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::journal::record::{RecordHead, put_head};
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::{Mutation, Table};
 
 use super::slow::{Faults, next_owner};
 use super::{reads, reads_list, row, sessions, write};
@@ -131,7 +131,7 @@ fn ended_in_a_chat() -> Mutation {
         ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), id: None, what });
     }
     let mut state = Vec::new();
-    codec::encode_agent(&ended, &mut state);
+    stored::encode_agent(&ended, &mut state);
     RecordHead { parts: 0, last: Seq(2), state }.put(&day(1))
 }
 

@@ -14,11 +14,11 @@ use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Mailbox, RecordQuery};
 use holdfast_shard_api::history::records::month;
-use holdfast_store::store::changes::{self, Change, ChangeState, FeedScan, Subject};
-use holdfast_store::store::journal::{Epoch, keys, record};
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::changes::{self, Change, ChangeState, FeedScan, Subject};
+use holdfast_store::journal::{Epoch, keys, record};
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::{Mutation, Table};
 
 use super::slow::{Faults, Step, next_owner};
 use super::{one_open_one_ended, row, sessions};

@@ -15,10 +15,10 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::api::{RequestError, place};
-use holdfast_store::store::journal::lists::{ListPosition, list, stamp};
-use holdfast_store::store::journal::{Epoch, claim, keys};
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
+use holdfast_store::journal::lists::{ListPosition, list, stamp};
+use holdfast_store::journal::{Epoch, claim, keys};
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Table};
 
 use self::slow::{Faults, Nth, Step, next_owner};
 use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};

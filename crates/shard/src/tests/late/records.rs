@@ -6,8 +6,8 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::JournalId;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::api::RecordQuery;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::slow::{Faults, next_owner};
 use super::{reads, sessions};

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_runtime::watch;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
-use holdfast_store::store::rows::{
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,
 };

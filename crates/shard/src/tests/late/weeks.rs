@@ -13,9 +13,9 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, capacity};
 use holdfast_shard_api::history::workbins;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
+use holdfast_store::reading;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::{Batch, Mutation, Rows as _, Slice, Table};
 use tokio::task::yield_now;
 use tokio::time::timeout;
 

@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, MessageId, SessionId};
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Event, EventKind, Notice};
 use holdfast_domain::session::input::Act;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session, staff};
 

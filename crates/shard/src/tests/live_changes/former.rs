@@ -2,7 +2,7 @@
 //! them.
 
 use holdfast_domain::session::input::Act;
-use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::disk::Disk;
 
 use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session};
 
@@ -45,7 +45,7 @@ fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
     use holdfast_shard_api::config::levels::Levels;
     use holdfast_shard_api::config::secrets::SecretDirectory;
     use holdfast_shard_api::config::versions;
-    use holdfast_store::store::rows::embedded::{Options, open_at};
+    use holdfast_store::rows::embedded::{Options, open_at};
 
     let disk = Disk::new();
     let clock = Clock::new();

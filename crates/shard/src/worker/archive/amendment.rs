@@ -10,14 +10,14 @@ use holdfast_domain::session::event::{Event, EventKind, MessageRedacted};
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{Presence, Rejection, Session};
+use holdfast_domain::stored;
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::history::redaction::{parts_without_html, rewritten_part};
-use holdfast_store::store::changes::{self, Change, ChangeState};
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::record::{RecordHead, rewrite_part};
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::changes::{self, Change, ChangeState};
+use holdfast_store::journal::record::{RecordHead, rewrite_part};
+use holdfast_store::rows::Mutation;
 
 use super::feed::journal_change;
 use super::store;
@@ -253,7 +253,7 @@ impl Amendment {
             record_metrics(&self.session, event);
             self.session.apply(event);
             let mut body = Vec::new();
-            codec::encode_event(event, &mut body);
+            stored::encode_event(event, &mut body);
             bodies.push((event.seq, body.into()));
         }
         let mut parts = Vec::new();
@@ -270,7 +270,7 @@ impl Amendment {
     /// The write of part 0 with the current state.
     fn first_part(&mut self, stamp: i64) -> Mutation {
         self.head.state.clear();
-        codec::encode_session(&self.session, &mut self.head.state);
+        stored::encode_session(&self.session, &mut self.head.state);
         self.head.rewrite(&JournalId::Session(self.session.id()), stamp)
     }
 

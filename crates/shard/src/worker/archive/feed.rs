@@ -2,7 +2,7 @@
 //! leaves the active list only after a row covers its last event.
 
 use holdfast_base::types::{JournalId, Seq, Time};
-use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
+use holdfast_store::changes::{self, Change, ChangeState, Subject};
 
 use crate::worker::journal::{Journals, Machine, OpenJournal, Stage};
 use crate::worker::{Completion, Key, Worker};

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq};
+use holdfast_domain::stored::decode_head;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::import::{
@@ -13,11 +14,10 @@ use holdfast_shard_api::api::background::import::{
 use holdfast_shard_api::history::reading::{self, Opened};
 use holdfast_shard_api::history::records::{index_names, month};
 use holdfast_shard_api::history::{threads, workbins};
-use holdfast_store::store::codec::decode_head;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::{self, RecordHead, part_key};
-use holdfast_store::store::reading::PartitionRows;
-use holdfast_store::store::rows::{Mutation, Rows, Table};
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::{self, RecordHead, part_key};
+use holdfast_store::reading::PartitionRows;
+use holdfast_store::rows::{Mutation, Rows, Table};
 
 use super::store;
 use crate::worker::journal::Journals;

@@ -19,19 +19,19 @@ use holdfast_domain::session::Session;
 use holdfast_domain::session::event::ReservationCommand;
 use holdfast_domain::session::input::{FromAgent, ReservationReply};
 use holdfast_domain::session::redaction::Redactions;
+use holdfast_domain::stored;
 use holdfast_runtime::{Runtime, oneshot};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{Reply, ToAgent};
 use holdfast_shard_api::history::redaction::recorded_body;
-use holdfast_store::store::changes::{self, Change, ChangeState};
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::journal::lists;
-use holdfast_store::store::journal::record::{Parts, RecordHead, delete_journal};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::reading::{self, Proof};
-use holdfast_store::store::rows::{Batch, Mutation, Rows};
-use holdfast_store::store::status::StatusCell;
+use holdfast_store::changes::{self, Change, ChangeState};
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::journal::lists;
+use holdfast_store::journal::record::{Parts, RecordHead, delete_journal};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::reading::{self, Proof};
+use holdfast_store::rows::{Batch, Mutation, Rows};
+use holdfast_store::status::StatusCell;
 pub(super) use projection::Projection;
 
 use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
@@ -122,7 +122,7 @@ impl Worker {
             let record = Record::Found(Box::new(head.clone()));
             self.start_archiver(id.clone(), Vec::new(), head.last, record, Listing::default());
         }
-        match codec::decode_session(&head.state) {
+        match stored::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
                 self.serve_or_amend(journals, session, head, waiting);
             }
@@ -138,7 +138,7 @@ impl Worker {
     /// before it wrote the final head and change row, so they are derived from the record.
     pub(super) fn finish_archiving(&mut self, id: JournalId, head: &RecordHead) {
         let session = match id {
-            JournalId::Session(_) => codec::decode_session(&head.state).ok(),
+            JournalId::Session(_) => stored::decode_session(&head.state).ok(),
             JournalId::Agent(..) => None,
         };
         let unit = session.as_ref().map_or("", |session| session.unit());

@@ -4,13 +4,13 @@
 use futures_util::future::OptionFuture;
 use holdfast_base::types::{JournalId, Seq, Time, WorkbinEntry};
 use holdfast_domain::session::{FollowUpReason, Head, Session, Undelivered};
+use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::history::records::{index_names, month, undelivered_rows};
 use holdfast_shard_api::history::workbins::{self, Hint};
-use holdfast_store::store::codec::encode_head;
-use holdfast_store::store::journal::adopt::Adopted;
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, lists, record};
-use holdfast_store::store::rows::{Batch, Mutation};
+use holdfast_store::journal::adopt::Adopted;
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, lists, record};
+use holdfast_store::rows::{Batch, Mutation};
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::worker::journal::{Item, Journals, OpenJournal};

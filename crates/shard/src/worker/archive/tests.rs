@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::journal::record::{RecordHead, delete_journal};
-use holdfast_store::store::journal::{Epoch, lists};
-use holdfast_store::store::rows::doubles::FaultyRows;
-use holdfast_store::store::rows::embedded::{Options, open};
-use holdfast_store::store::rows::{Batch, Mutation, Rows};
+use holdfast_store::journal::record::{RecordHead, delete_journal};
+use holdfast_store::journal::{Epoch, lists};
+use holdfast_store::rows::doubles::FaultyRows;
+use holdfast_store::rows::embedded::{Options, open};
+use holdfast_store::rows::{Batch, Mutation, Rows};
 
 use super::{Archiver, Listing, Record};
 

@@ -7,12 +7,11 @@ mod wakeups;
 
 pub(super) use absence::Absence;
 pub(super) use admission::WokenJournals;
-pub(super) use wakeups::WakeupPage;
-
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, Time};
-use holdfast_store::store::journal::window::Part;
-use holdfast_store::store::rows::{Batch, WriteError};
+use holdfast_store::journal::window::Part;
+use holdfast_store::rows::{Batch, WriteError};
+pub(super) use wakeups::WakeupPage;
 
 use super::journal::{Journals, Machine, OpenJournal, Stage, Trigger};
 use super::publish::Replaced;

@@ -3,9 +3,9 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_store::store::journal::{keys, lists};
-use holdfast_store::store::reading::{self, Due};
-use holdfast_store::store::rows::{Mutation, ReadError, Rows, Table};
+use holdfast_store::journal::{keys, lists};
+use holdfast_store::reading::{self, Due};
+use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use crate::services::recovery::RecoveryQueue;
 use crate::worker::journal::Journals;
@@ -143,9 +143,9 @@ mod tests {
     use std::sync::Arc;
 
     use holdfast_runtime::{Runtime, SystemRuntime, mpsc};
-    use holdfast_store::store::journal::Epoch;
-    use holdfast_store::store::rows::FenceKey;
-    use holdfast_store::store::rows::embedded::{Options, open};
+    use holdfast_store::journal::Epoch;
+    use holdfast_store::rows::FenceKey;
+    use holdfast_store::rows::embedded::{Options, open};
 
     use super::*;
     use crate::fence::{CheckPace, FenceChecks};

@@ -11,7 +11,7 @@ use holdfast_domain::session::{Head, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::outbound::ActionCall;
 use holdfast_shard_api::history::related::Relation;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 use super::delivery::report;
 use crate::services::NodeServices;

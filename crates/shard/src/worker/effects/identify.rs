@@ -11,7 +11,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_shard_api::history::claims;
-use holdfast_store::store::rows::Batch;
+use holdfast_store::rows::Batch;
 
 use crate::worker::journal::{Journals, OpenJournal, PendingInput};
 use crate::worker::{Completion, Key, Worker};

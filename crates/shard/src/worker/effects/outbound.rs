@@ -14,8 +14,8 @@ use holdfast_domain::session::{OutboundId, Session};
 use holdfast_shard_api::api::outbound::{Answer, Request};
 use holdfast_shard_api::config::centers::Place;
 use holdfast_shard_api::history::reading;
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::rows::{ReadError, Rows};
 
 use crate::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
 use crate::worker::{Completion, Key, Worker};

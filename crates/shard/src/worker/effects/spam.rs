@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_domain::session::{SPAM, Session};
-use holdfast_store::store::addresses::{AddressBook, SpamMark};
+use holdfast_store::addresses::{AddressBook, SpamMark};
 
 use crate::worker::Worker;
 

@@ -17,17 +17,17 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, MessageRedacted, 
 use holdfast_domain::session::input::{Act, ActRequest, FromAgent, ReservationReply};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{OutboundId, Presence, Reader, Session};
+use holdfast_domain::stored;
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::adopt::Adopted;
-use holdfast_store::store::journal::checkpoint::Checkpoint;
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::journal::ids::Ids;
-use holdfast_store::store::journal::lists::ListPosition;
-use holdfast_store::store::journal::window::{Part, Window};
-use holdfast_store::store::rows::Batch;
+use holdfast_store::journal::adopt::Adopted;
+use holdfast_store::journal::checkpoint::Checkpoint;
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::journal::ids::Ids;
+use holdfast_store::journal::lists::ListPosition;
+use holdfast_store::journal::window::{Part, Window};
+use holdfast_store::rows::Batch;
 pub(super) use state::{JournalState, Journals, Stage, Trigger};
 
 use crate::worker::Key;
@@ -49,8 +49,8 @@ impl Machine {
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(1024);
         match self {
-            Self::Session(session, _) => codec::encode_session(session, &mut out),
-            Self::Agent(day, _) => codec::encode_agent(day, &mut out),
+            Self::Session(session, _) => stored::encode_session(session, &mut out),
+            Self::Agent(day, _) => stored::encode_agent(day, &mut out),
         }
         out
     }

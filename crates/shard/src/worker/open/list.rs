@@ -8,10 +8,10 @@ use holdfast_base::limits;
 use holdfast_base::types::JournalId;
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::history::reading::{self as history, Opened};
-use holdfast_store::store::journal::lists::{self, ListPosition};
-use holdfast_store::store::journal::window::Part;
-use holdfast_store::store::reading::{self, Active};
-use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
+use holdfast_store::journal::lists::{self, ListPosition};
+use holdfast_store::journal::window::Part;
+use holdfast_store::reading::{self, Active};
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
 
 use crate::services::recovery::{RecoveryPermit, RecoveryQueue};
 use crate::worker::journal::{JournalState, Journals};

@@ -9,10 +9,10 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::history::reading::{self, HeldBefore, Opened};
-use holdfast_store::store::journal::adopt::{Read, Verdict, adopt};
-use holdfast_store::store::journal::claim;
-use holdfast_store::store::journal::window::{Part, Window};
-use holdfast_store::store::rows::{Batch, ReadError, Rows};
+use holdfast_store::journal::adopt::{Read, Verdict, adopt};
+use holdfast_store::journal::claim;
+use holdfast_store::journal::window::{Part, Window};
+use holdfast_store::rows::{Batch, ReadError, Rows};
 pub(super) use list::Relisting;
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};

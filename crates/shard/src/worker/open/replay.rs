@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::session::event::EventKind;
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::adopt::{Adopted, Read};
-use holdfast_store::store::journal::checkpoint::Checkpoint;
-use holdfast_store::store::journal::ids::{Ids, hash};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::window::Window;
+use holdfast_domain::stored;
+use holdfast_store::journal::adopt::{Adopted, Read};
+use holdfast_store::journal::checkpoint::Checkpoint;
+use holdfast_store::journal::ids::{Ids, hash};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::window::Window;
 
 use crate::worker::Worker;
 use crate::worker::archive::Projection;
@@ -60,11 +60,11 @@ fn restore(
     if let Some(point) = checkpoint {
         journal.machine = match &journal.machine {
             Machine::Session(_, presence) => {
-                let session = codec::decode_session(&point.state).map_err(|e| e.to_string())?;
+                let session = stored::decode_session(&point.state).map_err(|e| e.to_string())?;
                 Machine::Session(Box::new(session), presence.clone())
             }
             Machine::Agent(_, presence) => {
-                let day = codec::decode_agent(&point.state).map_err(|e| e.to_string())?;
+                let day = stored::decode_agent(&point.state).map_err(|e| e.to_string())?;
                 Machine::Agent(Box::new(day), presence.clone())
             }
         };
@@ -80,7 +80,7 @@ fn restore(
 fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<(), String> {
     let (item, id_hash) = match &mut journal.machine {
         Machine::Session(session, _) => {
-            let event = codec::decode_event(seq, &stored.body).map_err(|e| e.to_string())?;
+            let event = stored::decode_event(seq, &stored.body).map_err(|e| e.to_string())?;
             let id_hash = event_hash(session, &event);
             #[cfg(test)]
             crate::tests::poison::panic_on(&event);
@@ -89,7 +89,7 @@ fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<()
             (Item::Session(Arc::new(event)), id_hash)
         }
         Machine::Agent(day, _) => {
-            let event = codec::decode_agent_event(seq, &stored.body).map_err(|e| e.to_string())?;
+            let event = stored::decode_agent_event(seq, &stored.body).map_err(|e| e.to_string())?;
             day.apply(&event);
             let id_hash = event.id.as_ref().map_or(0, |id| hash("", &id.0));
             (Item::Agent(Arc::new(event)), id_hash)

@@ -11,8 +11,8 @@ use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{Ephemeral, Level, Reader};
 use holdfast_shard_api::api::{EventPage, PartyInfo};
 use holdfast_shard_api::history::reading;
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::rows::{ReadError, Rows};
 
 use crate::worker::journal::{Item, Machine, OpenJournal};
 

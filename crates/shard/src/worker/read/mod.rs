@@ -22,7 +22,7 @@ use holdfast_shard_api::api::messages::{Query, ToSession};
 use holdfast_shard_api::api::{
     AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError,
 };
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 pub(super) use originals::Originals;
 
 use self::authors::{Published, Storage};

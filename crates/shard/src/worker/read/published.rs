@@ -4,7 +4,7 @@
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::PublishedQuery;
 use holdfast_shard_api::history::journals::chain_up_to;
-use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::journal::epoch_start::Chain;
 
 use crate::worker::journal::{Journals, OpenJournal};
 use crate::worker::{Key, Worker};

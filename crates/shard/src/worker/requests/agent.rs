@@ -8,7 +8,7 @@ use holdfast_domain::agent::{AgentDraft, AgentReceipt, AgentRejection};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::{Delivery, Receipt, RequestError};
 use holdfast_shard_api::history::reading::HeldBefore;
-use holdfast_store::store::journal::ids::{IdLookup, hash};
+use holdfast_store::journal::ids::{IdLookup, hash};
 
 use crate::worker::Worker;
 use crate::worker::journal::{AfterPublish, Machine, OpenJournal};

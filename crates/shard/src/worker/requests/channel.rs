@@ -13,9 +13,9 @@ use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::{Receipt, RequestError};
 use holdfast_shard_api::history::channel_ids::ChannelIds;
 use holdfast_shard_api::history::reading;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::ids::IdLookup;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::ids::IdLookup;
+use holdfast_store::rows::ReadError;
 
 use super::senders::channel_hash;
 use crate::worker::journal::{AfterPublish, Journals, OpenJournal};

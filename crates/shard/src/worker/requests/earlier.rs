@@ -7,7 +7,7 @@ use holdfast_domain::session::event::Event;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::ToSession;
 use holdfast_shard_api::history::reading;
-use holdfast_store::store::rows::ReadError;
+use holdfast_store::rows::ReadError;
 
 use crate::worker::journal::{Item, Journals, OpenJournal, PendingInput, Recent};
 use crate::worker::{Completion, Key, Worker};

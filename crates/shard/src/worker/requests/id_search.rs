@@ -13,8 +13,8 @@ use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::versions;
 use holdfast_shard_api::history::{idempotency, reading};
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::rows::Rows;
 use holdfast_text::masking::Masks;
 
 use super::Request;

@@ -22,8 +22,8 @@ use holdfast_domain::session::{Decision, DecisionContext, Draft, Phase, Rejectio
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::history::idempotency;
-use holdfast_store::store::journal::ids::{IdLookup, hash};
-use holdfast_store::store::rows::WriteRejection;
+use holdfast_store::journal::ids::{IdLookup, hash};
+use holdfast_store::rows::WriteRejection;
 
 pub(super) use self::id_search::IdSearch;
 use self::id_search::Location;

@@ -3,8 +3,8 @@
 use holdfast_base::types::MessageId;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{Actor, Event};
-use holdfast_store::store::addresses::is_channel_id;
-use holdfast_store::store::journal::ids::hash;
+use holdfast_store::addresses::is_channel_id;
+use holdfast_store::journal::ids::hash;
 
 /// The hash under which a retry is looked up; 0 if the event has no id. Call it before the event is applied.
 pub fn event_hash(session: &Session, event: &Event) -> u64 {

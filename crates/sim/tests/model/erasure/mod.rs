@@ -5,9 +5,9 @@
 
 mod tests;
 
-use holdfast_store::store::erasure::ERASED;
-use holdfast_store::store::journal::claim::CONSTANT;
-use holdfast_store::store::journal::{Epoch, lists};
+use holdfast_store::erasure::ERASED;
+use holdfast_store::journal::claim::CONSTANT;
+use holdfast_store::journal::{Epoch, lists};
 use stateright::{Model, Property};
 
 use crate::search::Traceable;

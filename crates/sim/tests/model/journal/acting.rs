@@ -2,9 +2,9 @@
 //! stores a write on a quorum in the same step that starts its fence check, because no other action depends
 //! on when the write completes.
 
-use holdfast_store::store::journal::ids::{IdLookup, Ids};
-use holdfast_store::store::journal::window::Window;
 use holdfast_base::types::Seq;
+use holdfast_store::journal::ids::{IdLookup, Ids};
+use holdfast_store::journal::window::Window;
 
 use super::Act;
 use super::config::{Break, Journal, Kind};

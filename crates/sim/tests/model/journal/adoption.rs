@@ -1,15 +1,15 @@
 //! Rules 6, 7 and 14. The model's compact state is converted to a real `Read` and passed to the production
 //! `adopt` and `claim`. Only mutations bypass them.
 
-use holdfast_store::store::journal::adopt::{Adopted, Read, Verdict, adopt, epoch_of};
-use holdfast_store::store::journal::checkpoint::Checkpoint;
-use holdfast_store::store::journal::claim::{claim, first_claim};
-use holdfast_store::store::journal::epoch_start::{Chain, EpochStart};
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::window::Window;
-use holdfast_store::store::journal::{Epoch, keys};
-use holdfast_store::store::rows::{Mutation, Table};
 use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_store::journal::adopt::{Adopted, Read, Verdict, adopt, epoch_of};
+use holdfast_store::journal::checkpoint::Checkpoint;
+use holdfast_store::journal::claim::{claim, first_claim};
+use holdfast_store::journal::epoch_start::{Chain, EpochStart};
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::window::Window;
+use holdfast_store::journal::{Epoch, keys};
+use holdfast_store::rows::{Mutation, Table};
 
 use super::config::{Break, Journal};
 use super::state::{

@@ -3,7 +3,7 @@
 //! record or a list row. Each is a single key, so the possible results of a read depend only on whether its
 //! write is unsent, in flight or stored.
 
-use holdfast_store::store::journal::lists::stamp;
+use holdfast_store::journal::lists::stamp;
 
 use super::Act;
 use super::adoption::epoch;

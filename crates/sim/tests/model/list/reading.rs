@@ -1,8 +1,8 @@
 //! A new owner's reads of the lists. A read sees every write that was stored when it began, and may see any
 //! that was sent before it ended.
 
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::journal::lists::stamp;
+use holdfast_store::journal::Epoch;
+use holdfast_store::journal::lists::stamp;
 
 use super::state::{Kind, OWNERS, State, WRITES, Write, place};
 use super::{Act, Break, List};

@@ -9,7 +9,7 @@ use holdfast_domain::session::event::{BotProposal, CallOutcome};
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_shard_api::api::outbound::{ActionCall, Answer, OutboundPort, Request};
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 
 use crate::world::{Rng, World};

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{AgentId, JournalId, Purpose, ReservationId, Terms};
 use holdfast_domain::agent::event::AgentEventKind;
+use holdfast_domain::stored;
 use holdfast_shard_api::api::AgentSummary;
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::Table;
+use holdfast_store::journal::keys;
+use holdfast_store::rows::Table;
 
 use super::replay;
 use crate::people::words::AGENTS;
@@ -69,7 +69,7 @@ fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
     let mut held = BTreeMap::new();
     let mut day = Day::default();
     for (seq, body) in replay::parts(store, id)?.1 {
-        let event = codec::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
+        let event = stored::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
         match event.what {
             AgentEventKind::Opened { held: before, .. } => {
                 held.extend(before.iter().map(|(id, held)| (*id, offered(&held.terms))));

@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_runtime::Runtime as _;
-use holdfast_store::store::changes::{ChangeState, FeedCursor, FeedReader, Subject};
-use holdfast_store::store::journal::checkpoint::Checkpoint;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::{RecordHead, part_key};
-use holdfast_store::store::rows::Table;
+use holdfast_store::changes::{ChangeState, FeedCursor, FeedReader, Subject};
+use holdfast_store::journal::checkpoint::Checkpoint;
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::{RecordHead, part_key};
+use holdfast_store::rows::Table;
 use parking_lot::Mutex;
 
 use super::Oracle;

@@ -3,11 +3,11 @@
 //! list. It remains until a later owner finds that the journal is archived, and deletes the row.
 
 use bytes::Bytes;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::lists::ListPosition;
-use holdfast_store::store::journal::record::part_key;
-use holdfast_store::store::rows::Table;
 use holdfast_base::types::JournalId;
+use holdfast_store::journal::keys;
+use holdfast_store::journal::lists::ListPosition;
+use holdfast_store::journal::record::part_key;
+use holdfast_store::rows::Table;
 
 use super::Oracle;
 use crate::cluster::SHARDS;

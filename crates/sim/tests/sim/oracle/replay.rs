@@ -4,10 +4,10 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::session::Session as Machine;
 use holdfast_domain::session::event::Event;
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
-use holdfast_store::store::rows::Table;
+use holdfast_domain::stored;
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::rows::Table;
 
 use crate::store::Store;
 
@@ -33,7 +33,7 @@ pub(super) fn parts(store: &Store, id: &JournalId) -> Result<(RecordHead, Parts)
 pub(super) fn record(store: &Store, id: SessionId) -> Result<Vec<Event>, String> {
     let (_, events) = parts(store, &JournalId::Session(id))?;
     let read =
-        |(seq, body): (Seq, Vec<u8>)| codec::decode_event(seq, &body).map_err(|error| error.to_string());
+        |(seq, body): (Seq, Vec<u8>)| stored::decode_event(seq, &body).map_err(|error| error.to_string());
     events.into_iter().map(read).collect()
 }
 
@@ -42,7 +42,7 @@ pub(super) fn audit(store: &Store, id: SessionId, record: &[Event]) -> Vec<Strin
     let mut machine = Machine::new(id);
     record.iter().for_each(|event| machine.apply(event));
     let archived = parts(store, &JournalId::Session(id)).and_then(|(proof, _)| {
-        codec::decode_session(&proof.state).map_err(|error| format!("its state cannot be read: {error}"))
+        stored::decode_session(&proof.state).map_err(|error| format!("its state cannot be read: {error}"))
     });
     match archived {
         Ok(archived) if archived == machine => Vec::new(),

@@ -22,9 +22,9 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_store::store::rows::{Mutation, Slice, Table};
 use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{RowCipher, RowKey};
+use holdfast_store::rows::{Mutation, Slice, Table};
 use parking_lot::Mutex;
 
 use self::fault_rates::FaultRates;

@@ -5,8 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_store::store::rows::{Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError, WriteRejection, fences};
 use holdfast_encryption::rows::Encrypted;
+use holdfast_store::rows::{
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection, fences,
+};
 use parking_lot::Mutex;
 
 use super::{CIPHER, Store};

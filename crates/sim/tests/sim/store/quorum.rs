@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_runtime::oneshot;
-use holdfast_store::store::rows::{
+use holdfast_store::rows::{
     Batch, BoxFuture, Mutation, Page, ReadError, Slice, Swap, Table, WriteError, WriteRejection,
 };
 use parking_lot::Mutex;

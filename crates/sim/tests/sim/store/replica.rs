@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 
 use bytes::Bytes;
-use holdfast_store::store::rows::{Mutation, Page, Row, Slice, Table, tie_break};
+use holdfast_store::rows::{Mutation, Page, Row, Slice, Table, tie_break};
 
 use crate::world::Rng;
 

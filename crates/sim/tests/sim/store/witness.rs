@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::agent::event::{AgentEventKind, ReleaseReason};
-use holdfast_store::store::codec;
-use holdfast_store::store::journal::epoch_start::EpochStart;
-use holdfast_store::store::journal::row::Stored;
-use holdfast_store::store::journal::{Epoch, keys};
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_domain::stored;
+use holdfast_store::journal::epoch_start::EpochStart;
+use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::{Epoch, keys};
+use holdfast_store::rows::{Mutation, Table};
 
 use super::replica::Replica;
 use super::{QUORUM, decrypted};
@@ -157,7 +157,7 @@ fn met_by(mutation: &Mutation) -> Option<&'static str> {
         }
         Table::Journal if partition.first() == Some(&b'a') => {
             let body = Stored::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
-            let event = codec::decode_agent_event(Seq(1), &body).ok()?;
+            let event = stored::decode_agent_event(Seq(1), &body).ok()?;
             let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseReason::Denied, .. });
             denied.then_some("a reservation was denied")
         }

@@ -3,11 +3,11 @@
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId};
 use holdfast_domain::agent::AgentDay;
+use holdfast_domain::stored::decode_agent;
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
-use holdfast_store::store::codec::decode_agent;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::{RecordHead, part_key};
-use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::{RecordHead, part_key};
+use holdfast_store::rows::{ReadError, Rows, Slice, Table};
 
 use super::{Days, Position};
 

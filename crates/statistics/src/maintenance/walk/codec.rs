@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use holdfast_reports::{Day, Quarter};
-use holdfast_store::store::changes::{FeedScan, ListWalk};
+use holdfast_store::changes::{FeedScan, ListWalk};
 
 use super::{Days, Position, Purpose, Walk, day_of};
 use crate::stored::small;

@@ -8,7 +8,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::JournalId;
 use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_shard_api::api::background::SourceError;
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 
 use super::{Days, JOURNALS_PER_STEP, Position};
 use crate::maintenance::derive::{CONCURRENT_JOURNALS, Reason, Target};

@@ -17,8 +17,8 @@ use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId, Time};
 use holdfast_reports::{Day, Quarter};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
-use holdfast_store::store::changes::{Change, FeedScan, List, ListWalk, Subject};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::changes::{Change, FeedScan, List, ListWalk, Subject};
+use holdfast_store::rows::Rows;
 
 use super::derive::{Reason, Target};
 use super::names::date;

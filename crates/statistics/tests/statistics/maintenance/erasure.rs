@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use holdfast_base::types::JournalId;
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::store::erasure::Marker;
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::Table;
+use holdfast_store::erasure::Marker;
+use holdfast_store::journal::keys;
+use holdfast_store::rows::Table;
 
 use super::world::{History, View, days};
 

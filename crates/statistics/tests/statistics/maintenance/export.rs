@@ -11,7 +11,7 @@ use holdfast_runtime::paused::Clock;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob as _};
 use holdfast_statistics::export::{Location, NightlyExport};
-use holdfast_store::store::changes::ChangeState;
+use holdfast_store::changes::ChangeState;
 use parking_lot::Mutex;
 
 use super::world::{END, History, View, World};

@@ -8,9 +8,9 @@ use holdfast_base::types::JournalId;
 use holdfast_runtime::Runtime;
 use holdfast_statistics::progress::{day_revisions, status};
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::store::changes::ChangeState;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::{Fault, FaultyRows, Memory};
+use holdfast_store::changes::ChangeState;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::{Fault, FaultyRows, Memory};
 
 use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
 

@@ -13,12 +13,12 @@ use holdfast_reports::{Dimension, Quarter};
 use holdfast_shard_api::history::records::month as record_month;
 use holdfast_shard_api::history::workbins::rows as dated_workbin_rows;
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
-use holdfast_store::store::changes::{Change, ChangeState, Subject};
-use holdfast_store::store::contacts::{Hasher, rows as contact_rows};
-use holdfast_store::store::journal::{lists, record};
-use holdfast_store::store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
-use holdfast_store::store::rows::doubles::Memory;
-use holdfast_store::store::rows::{Mutation, Table};
+use holdfast_store::changes::{Change, ChangeState, Subject};
+use holdfast_store::contacts::{Hasher, rows as contact_rows};
+use holdfast_store::journal::{lists, record};
+use holdfast_store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
+use holdfast_store::rows::doubles::Memory;
+use holdfast_store::rows::{Mutation, Table};
 
 use super::world::{END, History};
 

@@ -16,10 +16,10 @@ use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
 use holdfast_statistics::maintenance::MaintenanceTask;
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::store::journal::lists::K_MAX;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::Memory;
+use holdfast_store::journal::lists::K_MAX;
+use holdfast_store::reading;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::Memory;
 use parking_lot::Mutex;
 
 use super::world::END;

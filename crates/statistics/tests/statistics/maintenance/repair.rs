@@ -12,11 +12,11 @@ use holdfast_runtime::paused::Clock;
 use holdfast_statistics::maintenance::{Check, CheckError, Days, Difference, RebuildError, request_rebuild};
 use holdfast_statistics::progress::day_revisions;
 use holdfast_statistics::stored::{StoredSummary, read_summary};
-use holdfast_store::store::changes::{ChangeState, RETENTION};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::journal::record::part_key;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::rows::doubles::Memory;
+use holdfast_store::changes::{ChangeState, RETENTION};
+use holdfast_store::journal::keys;
+use holdfast_store::journal::record::part_key;
+use holdfast_store::rows::Table;
+use holdfast_store::rows::doubles::Memory;
 
 use super::world::{CONVERSATIONS, END, History, View, World, days};
 

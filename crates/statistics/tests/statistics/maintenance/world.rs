@@ -28,11 +28,11 @@ use holdfast_statistics::maintenance::{
 };
 use holdfast_statistics::progress::status;
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::store::changes::{Change, ChangeState, Subject};
-use holdfast_store::store::journal::lists::ListClock;
-use holdfast_store::store::journal::{Epoch, keys};
-use holdfast_store::store::rows::doubles::Memory;
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::changes::{Change, ChangeState, Subject};
+use holdfast_store::journal::lists::ListClock;
+use holdfast_store::journal::{Epoch, keys};
+use holdfast_store::rows::doubles::Memory;
+use holdfast_store::rows::{Rows, Table};
 use parking_lot::Mutex;
 
 /// 2026-03-04 at 23:50 UTC.

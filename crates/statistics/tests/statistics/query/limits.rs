@@ -10,7 +10,7 @@ use holdfast_statistics::query::{
     DrillDown, INTERVAL_ROWS_MAX, QueryError, ROLLUP_BYTES_MAX, Selection, report,
 };
 use holdfast_statistics::rows::interval_mutation;
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::rows::Mutation;
 
 use super::store::{Statistics as _, Store, paged};
 use super::{FIRST_DAY, period, session, set};

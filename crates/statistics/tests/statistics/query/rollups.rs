@@ -5,7 +5,7 @@ use holdfast_base::types::{AgentId, JournalId};
 use holdfast_reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::query::{QueryError, Selection, report};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation};
-use holdfast_store::store::rows::Mutation;
+use holdfast_store::rows::Mutation;
 
 use super::store::{Statistics as _, paged};
 use super::{FIRST_DAY, period, session, set};

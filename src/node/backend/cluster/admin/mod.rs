@@ -18,7 +18,7 @@ use holdfast_shard::generation;
 use holdfast_shard::membership::HealthWatch;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard_api::api::BoxFuture;
-use holdfast_store::store::rows::{self, Rows, WriteRejection};
+use holdfast_store::rows::{self, Rows, WriteRejection};
 
 use super::figures;
 use crate::node::ops::cluster::{Act, ClusterAdmin, Health, OperationError, Report, Store};

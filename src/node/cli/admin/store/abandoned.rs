@@ -12,10 +12,10 @@ use holdfast_outbound::decisions::{Backlog, Decision, LoggedTable, RowChange, la
 use holdfast_outbound::json::time::Moment;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::config::versions;
-use holdfast_store::store::changes::{FeedScan, SETTLED_AFTER};
-use holdfast_store::store::journal::keys::number;
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::changes::{FeedScan, SETTLED_AFTER};
+use holdfast_store::journal::keys::number;
+use holdfast_store::rows::Rows;
+use holdfast_store::status::StoreStatus;
 
 use crate::node::backend::unprepared::RECENT;
 

@@ -8,8 +8,8 @@ use clap::Subcommand;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::restore::{Reconciler, journal_of};
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::status::DISTRIBUTION;
+use holdfast_store::rows::Table;
+use holdfast_store::status::DISTRIBUTION;
 use scylla::statement::{Consistency, Statement};
 use serde_json::{Value, json};
 

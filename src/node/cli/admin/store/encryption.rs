@@ -7,7 +7,7 @@ use clap::{Args, Subcommand};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::Swap;
+use holdfast_store::rows::Swap;
 
 use super::{Local, with_store};
 use crate::node::cli::UsageError;

@@ -12,7 +12,7 @@ use std::path::PathBuf;
 
 use anyhow::ensure;
 use clap::{Args, Subcommand};
-use holdfast_store::store::rows::embedded::{self, CompactError, Compacted, Options};
+use holdfast_store::rows::embedded::{self, CompactError, Compacted, Options};
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 

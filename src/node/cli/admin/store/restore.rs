@@ -12,8 +12,8 @@ use holdfast_shard::generation;
 use holdfast_shard::restore::Reconciler;
 use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_shard_api::config::versions::stored_level;
-use holdfast_store::store::rows::Rows;
-use holdfast_store::store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
+use holdfast_store::rows::Rows;
+use holdfast_store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 
 use super::{Local, abandoned, backup, upgrade, with_store};
 use crate::node::backend::restore::{existing_location, is_replicated};

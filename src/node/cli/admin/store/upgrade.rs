@@ -17,8 +17,8 @@ use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::secrets::SecretDirectory;
 use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_shard_api::history::record_pages::RecordLists;
-use holdfast_store::store::contacts::{ContactReader, Hasher};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::contacts::{ContactReader, Hasher};
+use holdfast_store::rows::Rows;
 use indicatif::{ProgressBar, ProgressStyle};
 
 use super::{Local, with_store};

@@ -15,7 +15,7 @@ use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_store::store::rows::doubles::{Fault, FaultyRows, Memory};
+use holdfast_store::rows::doubles::{Fault, FaultyRows, Memory};
 use serde_json::{Value, json};
 
 use super::{Api, post, send};

@@ -8,8 +8,8 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
-use holdfast_store::store::rows::BoxFuture;
-use holdfast_store::store::rows::doubles::Memory;
+use holdfast_store::rows::BoxFuture;
+use holdfast_store::rows::doubles::Memory;
 
 use super::Api;
 use crate::support::in_process::InProcess;

@@ -12,7 +12,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::background::{Scan, SourceError};
-use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use serde_json::{Value, json};
 
 use super::archive::{Archive, internal};

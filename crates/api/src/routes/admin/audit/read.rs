@@ -11,7 +11,7 @@ use holdfast_audit::{Cursor, Entry, Filter, Outcome, Page, query};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_reports::table::csv::{MARK, SEPARATORS, guard};
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::rows::{ReadError, Rows};
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -6,7 +6,7 @@ use axum::Json;
 use holdfast_config::center::{read_duration, write_duration};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
-use holdfast_store::store::status::{Phase, StoreStatus};
+use holdfast_store::status::{Phase, StoreStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -13,10 +13,10 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::background::erasure::Eraser;
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
-use holdfast_store::store::changes::{List, ListWalk, Subject};
-use holdfast_store::store::journal::keys;
-use holdfast_store::store::rows::Table;
-use holdfast_store::store::{erasure, reading};
+use holdfast_store::changes::{List, ListWalk, Subject};
+use holdfast_store::journal::keys;
+use holdfast_store::rows::Table;
+use holdfast_store::{erasure, reading};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -4,7 +4,7 @@ use axum::Json;
 use holdfast_config::center::read_duration;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
-use holdfast_store::store::addresses::Block;
+use holdfast_store::addresses::Block;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -8,7 +8,7 @@ use holdfast_domain::contact::{Change, limits};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
-use holdfast_store::store::contacts::{HistoryCursor, HistoryEntry};
+use holdfast_store::contacts::{HistoryCursor, HistoryEntry};
 
 use super::bodies::AddItem;
 use super::input::Sanitizer;

@@ -4,12 +4,12 @@ mod articles;
 mod assist;
 mod changes;
 
-pub use self::assist::AssistLimit;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::Error;
 use holdfast_shard_api::api::RequestError;
-use holdfast_store::store::rows::{WriteError, WriteRejection};
+use holdfast_store::rows::{WriteError, WriteRejection};
 
+pub use self::assist::AssistLimit;
 use crate::resource::Routes;
 
 pub(super) fn routes() -> Routes {

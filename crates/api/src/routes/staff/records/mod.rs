@@ -21,7 +21,7 @@ use holdfast_outbound::json::responses::session::{RecordHead, Transcript};
 use holdfast_search::Hit;
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
 use holdfast_shard_api::history::record_pages::is_cursor;
-use holdfast_store::store::contacts::HistoryCursor;
+use holdfast_store::contacts::HistoryCursor;
 use holdfast_text::normalize::fold;
 
 use self::search::Criteria;

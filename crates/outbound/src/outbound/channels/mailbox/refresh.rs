@@ -4,8 +4,8 @@
 use aws_lc_rs::hmac;
 use bytes::Bytes;
 use holdfast_encryption::cipher::NonceCipher;
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::rows::{Batch, Mutation, Slice, Table};
 
 use crate::outbound::channels::Channels;
 

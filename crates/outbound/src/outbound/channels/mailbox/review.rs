@@ -14,7 +14,7 @@ use holdfast_domain::session::email as keys;
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{InboundKind, SpamStatus};
-use holdfast_store::store::contacts::{ContactReader, Hasher};
+use holdfast_store::contacts::{ContactReader, Hasher};
 
 use super::imap::{Connection, timed_out};
 use super::reader::since;

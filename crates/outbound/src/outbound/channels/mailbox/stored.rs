@@ -12,8 +12,8 @@ use holdfast_domain::session::{Rejection, email as keys};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::InboundEvent;
 use holdfast_shard_api::history::threads::successor;
-use holdfast_store::store::addresses::AddressBook;
-use holdfast_store::store::contacts::Hasher;
+use holdfast_store::addresses::AddressBook;
+use holdfast_store::contacts::Hasher;
 
 use crate::outbound::channels::{Channels, system};
 

@@ -8,9 +8,9 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_channel_adapters::Reason;
 use holdfast_shard_api::api::{BoxFuture, RequestError};
-use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Batch, Mutation, Table};
+use holdfast_store::journal::record::index_partition;
+use holdfast_store::reading;
+use holdfast_store::rows::{Batch, Mutation, Table};
 use serde::{Deserialize, Serialize};
 
 use super::imap::Listed;

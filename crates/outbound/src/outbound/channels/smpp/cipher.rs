@@ -1,7 +1,7 @@
 //! Encrypts the stored parts of an incomplete SMS. The cipher and its keys are part of the storage format.
 
 use holdfast_encryption::cipher::SingleUseCipher;
-use holdfast_store::store::contacts::Hasher;
+use holdfast_store::contacts::Hasher;
 
 /// The cipher of one row.
 pub(super) fn part_cipher(hasher: &Hasher, channel: &str, row: &[u8]) -> SingleUseCipher {

@@ -14,7 +14,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
 use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
 use holdfast_smpp::{Alphabet, Bind, Segment, Settings, Timing};
-use holdfast_store::store::rows::Rows;
+use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 use rustls::{ClientConfig, RootCertStore};
 use rustls_platform_verifier::ConfigVerifierExt as _;

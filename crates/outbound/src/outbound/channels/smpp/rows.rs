@@ -6,8 +6,8 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_channel_adapters::{InboundEvent, Time};
 use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
-use holdfast_store::store::contacts::Hasher;
-use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::{Batch, Mutation, Slice, Table};
 
 use super::cipher::part_cipher;
 use crate::outbound::channels::{Account, Channels};

@@ -10,7 +10,7 @@ use holdfast_domain::session::{Rejection, Session};
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::ErasureOrder;
-use holdfast_store::store::erasure::Marker;
+use holdfast_store::erasure::Marker;
 
 use self::steps::{Erasure, Prepared};
 pub(in crate::worker) use self::writes::BackgroundWrites;

@@ -8,7 +8,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_shard_api::api::messages::ToSession;
 use holdfast_shard_api::api::{Principal, RequestError};
-use holdfast_store::store::erasure::Stub;
+use holdfast_store::erasure::Stub;
 
 use crate::worker::journal::PendingInput;
 use crate::worker::{Completion, Worker};

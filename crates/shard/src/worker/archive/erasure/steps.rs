@@ -9,12 +9,12 @@ use holdfast_shard_api::api::background::erasure::ErasureRequest;
 use holdfast_shard_api::history::journals::{self, Unarchived};
 use holdfast_shard_api::history::records::{erase_attribute_rows, month, shared_index_names};
 use holdfast_shard_api::history::{claims, threads, workbins};
-use holdfast_store::store::addresses::AddressBook;
-use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
-use holdfast_store::store::erasure::{Inventory, Marker, Stub, message_ids};
-use holdfast_store::store::journal::record;
-use holdfast_store::store::reading;
-use holdfast_store::store::rows::{Mutation, ReadError};
+use holdfast_store::addresses::AddressBook;
+use holdfast_store::changes::{self, Change, ChangeState, Subject};
+use holdfast_store::erasure::{Inventory, Marker, Stub, message_ids};
+use holdfast_store::journal::record;
+use holdfast_store::reading;
+use holdfast_store::rows::{Mutation, ReadError};
 
 use super::BackgroundWrites;
 use crate::worker::WorkerServices;

@@ -15,9 +15,9 @@ use holdfast_shard_api::api::messaging::delivery::{
     AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
     TypingIndicator,
 };
-use holdfast_store::store::addresses;
-use holdfast_store::store::journal::Epoch;
-use holdfast_store::store::rows::{BoxFuture, ReadError};
+use holdfast_store::addresses;
+use holdfast_store::journal::Epoch;
+use holdfast_store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;

@@ -31,7 +31,7 @@ use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::{NextSend, Phase, Session, TargetState};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload};
 use holdfast_shard_api::api::outbound::OutboundPort;
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 
 pub(crate) use self::meter::{
     PendingGauges, forget_removed_destinations, record_delivery_metrics, record_receipt_metrics,

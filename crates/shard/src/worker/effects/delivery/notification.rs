@@ -10,7 +10,7 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::Input;
 use holdfast_shard_api::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
-use holdfast_store::store::rows::{BoxFuture, ReadError};
+use holdfast_store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;

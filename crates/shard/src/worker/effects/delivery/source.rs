@@ -12,8 +12,8 @@ use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{Reader, Session};
 use holdfast_shard_api::api::messaging::delivery::{Author, Deferral, Outcome};
 use holdfast_shard_api::history::reading;
-use holdfast_store::store::journal::epoch_start::Chain;
-use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::journal::epoch_start::Chain;
+use holdfast_store::rows::{ReadError, Rows};
 
 use crate::worker::Worker;
 use crate::worker::journal::{Item, OpenJournal};

@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{Phase, Reader};
 use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
-use holdfast_store::store::rows::BoxFuture;
+use holdfast_store::rows::BoxFuture;
 
 use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX};
 use super::run::Run;

@@ -20,10 +20,10 @@ use holdfast_outbound::files::transfer::Contents;
 use holdfast_outbound::files::{FileCopy, is_file_row};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
-use holdfast_store::store::codec::cluster::{Cluster, KEY};
-use holdfast_store::store::rows::embedded::ScannedRow;
-use holdfast_store::store::rows::{Batch, Mutation, Rows, Swap, Table, WriteRejection};
-use holdfast_store::store::status::StoreStatus;
+use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::rows::embedded::ScannedRow;
+use holdfast_store::rows::{Batch, Mutation, Rows, Swap, Table, WriteRejection};
+use holdfast_store::status::StoreStatus;
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use xxhash_rust::xxh3::{xxh3_128, xxh3_128_with_seed};
 

@@ -7,8 +7,8 @@ use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
+use holdfast_store::rows::{Rows, Table};
 use scylla::client::session::Session;
 use scylla::statement::Consistency;
 

@@ -1,0 +1,222 @@
+//! Follows the change feed with two scans. The first reads rows while they are new. The second rereads them
+//! once they are *settled* (older than [`SETTLED_AFTER`]), to find rows that appeared late because the write
+//! was slow or the writer's clock was behind. Only the second scan moves the cursor.
+
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+
+use bytes::Bytes;
+use holdfast_base::types::Time;
+
+use super::row::time_key;
+use super::{Change, ChangeState, FeedScan, RETENTION, SETTLED_AFTER, Subject};
+use crate::journal::Unreadable;
+use crate::rows::{ReadError, Rows};
+
+/// Each scan of new rows overlaps the previous one by this many milliseconds, because concurrent writes are
+/// not stored in the order of their times.
+const OVERLAP: u64 = 10_000;
+
+/// An open journal is returned again only after a delay of this many milliseconds times its number of events.
+const PAUSE_PER_EVENT: u64 = 50;
+
+/// Milliseconds before a deferred change is returned again.
+const RETRY_AFTER: u64 = 2_000;
+
+/// No further rows are read while this many subjects are waiting to be returned.
+const WAITING: usize = 100_000;
+
+/// The maximum number of rows that each of the two scans fetches in one call.
+const ROWS: usize = 10_000;
+
+const VERSION: u8 = 1;
+
+/// A consumer's stored position: it has processed every row before this time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct FeedCursor(Time);
+
+impl FeedCursor {
+    /// The cursor of a consumer that needs every change from `at` on, by any node's clock.
+    #[must_use]
+    pub const fn starting(at: Time) -> Self {
+        Self(Time(at.0.saturating_sub(SETTLED_AFTER)))
+    }
+
+    /// Every row before this time is processed.
+    #[must_use]
+    pub const fn time(self) -> Time {
+        self.0
+    }
+
+    /// Whether rows after the cursor may have been deleted.
+    #[must_use]
+    pub const fn is_expired(self, now: Time) -> bool {
+        now.since(self.0) > RETENTION
+    }
+
+    /// The stored form.
+    #[must_use]
+    pub fn to_bytes(self) -> Vec<u8> {
+        [&[VERSION][..], &self.0.0.to_be_bytes()].concat()
+    }
+
+    /// Reverses [`Self::to_bytes`].
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, Unreadable> {
+        let time = bytes.strip_prefix(&[VERSION]).and_then(|time| time.try_into().ok());
+        let time = time.ok_or_else(|| Unreadable::new("feed cursor", "unknown version or length"))?;
+        Ok(Self(Time(u64::from_be_bytes(time))))
+    }
+}
+
+/// The result of [`FeedReader::read`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FeedBatch {
+    /// One merged change per subject, oldest first. A new reader may return changes that the consumer has
+    /// already processed; see [`Change::is_news`].
+    pub changes: Vec<Change>,
+    /// The time up to which rows have been read and returned, except for late and deferred ones.
+    pub as_of: Time,
+    /// Whether more is ready, so that the consumer should not pause.
+    pub has_more: bool,
+}
+
+/// A change that has been read and not yet returned.
+#[derive(Debug)]
+struct Waiting {
+    change: Change,
+    /// The time of the oldest row that was merged into it.
+    since: Time,
+    /// It is not returned before this time.
+    retry_at: Time,
+}
+
+/// One consumer's view of the feed.
+#[derive(Debug)]
+pub struct FeedReader {
+    /// The second scan, which reads settled rows.
+    settled: FeedScan,
+    /// The first scan, which reads new rows.
+    fresh: FeedScan,
+    /// The keys of the rows that the first scan has found and the second has not reached.
+    seen: BTreeSet<Bytes>,
+    waiting: BTreeMap<Subject, Waiting>,
+    /// The `since` of each change in the last batch, in case the consumer defers it.
+    returned: BTreeMap<Subject, Time>,
+    /// When each recently returned open journal may be returned again.
+    paused: BTreeMap<Subject, Time>,
+}
+
+impl FeedReader {
+    /// A reader that continues at a cursor.
+    #[must_use]
+    pub fn new(cursor: FeedCursor) -> Self {
+        let start = FeedScan::new(cursor.0, cursor.0);
+        Self {
+            settled: start.clone(),
+            fresh: start,
+            seen: BTreeSet::new(),
+            waiting: BTreeMap::new(),
+            returned: BTreeMap::new(),
+            paused: BTreeMap::new(),
+        }
+    }
+
+    /// The position to store once every returned change is processed or deferred.
+    #[must_use]
+    pub fn cursor(&self) -> FeedCursor {
+        FeedCursor(self.waiting.values().map(|waiting| waiting.since).fold(self.settled.reached(), Time::min))
+    }
+
+    /// Returns up to `limit` changes. `now` is the wall-clock time before the call. Nothing is lost if the
+    /// call fails or is canceled.
+    pub async fn read(&mut self, rows: &dyn Rows, now: Time, limit: usize) -> Result<FeedBatch, ReadError> {
+        self.paused.retain(|_, until| *until > now);
+        let mut is_current = false;
+        if self.waiting.len() < WAITING && self.ready(now).len() < limit {
+            is_current = self.read_settled(rows, now).await? && self.read_fresh(rows, now).await?;
+        }
+        let mut ready = self.ready(now);
+        ready.sort_unstable();
+        let reached = if is_current { now } else { self.fresh.reached().max(self.settled.reached()) };
+        let as_of = ready.get(limit).map_or(reached, |(since, _)| reached.min(*since));
+        let has_more = ready.len() > limit || (!is_current && self.waiting.len() < WAITING);
+        self.returned.clear();
+        let changes =
+            ready.into_iter().take(limit).filter_map(|(_, subject)| self.take(subject, now)).collect();
+        Ok(FeedBatch { changes, as_of, has_more })
+    }
+
+    /// Takes back a change that the consumer cannot process now. It is returned again later, and the cursor
+    /// stays before it.
+    pub fn defer(&mut self, change: Change, now: Time) {
+        let since = self.returned.get(&change.subject).copied().unwrap_or(change.at);
+        self.paused.remove(&change.subject);
+        self.add(Waiting { change, since, retry_at: now.plus(RETRY_AFTER) });
+    }
+
+    /// Continues the second scan, and returns whether it has reached the rows that are not yet settled.
+    async fn read_settled(&mut self, rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
+        let horizon = FeedCursor::starting(now).0;
+        if self.settled.reached() > horizon {
+            // The clock was set back, or the previous consumer's clock was ahead.
+            self.settled = FeedScan::new(horizon, horizon);
+            self.fresh = self.settled.clone();
+        }
+        self.settled = self.settled.until(horizon);
+        for change in self.settled.next(rows, ROWS).await? {
+            if !self.seen.remove(&change.key()) {
+                self.add(Waiting { since: change.at, change, retry_at: Time(0) });
+            }
+        }
+        self.seen = self.seen.split_off(&time_key(self.settled.reached()));
+        Ok(self.settled.is_finished())
+    }
+
+    /// Continues the first scan, and returns whether it has reached `now`.
+    async fn read_fresh(&mut self, rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
+        let until = now.plus(1);
+        let floor = self.settled.reached();
+        self.fresh = if self.fresh.is_finished() || self.fresh.reached() < floor {
+            FeedScan::new(Time(self.fresh.reached().0.saturating_sub(OVERLAP)).max(floor), until)
+        } else {
+            self.fresh.until(until)
+        };
+        for change in self.fresh.next(rows, ROWS).await? {
+            if self.seen.insert(change.key()) {
+                self.add(Waiting { since: change.at, change, retry_at: Time(0) });
+            }
+        }
+        Ok(self.fresh.is_finished())
+    }
+
+    fn add(&mut self, new: Waiting) {
+        match self.waiting.entry(new.change.subject.clone()) {
+            Entry::Vacant(entry) => drop(entry.insert(new)),
+            Entry::Occupied(mut entry) => {
+                let known = entry.get_mut();
+                known.since = known.since.min(new.since);
+                known.change.merge(new.change);
+            }
+        }
+    }
+
+    /// The subjects that may be returned now, each with the time of its oldest row.
+    fn ready(&self, now: Time) -> Vec<(Time, Subject)> {
+        let is_ready = |waiting: &&Waiting| {
+            let Waiting { change, retry_at, .. } = waiting;
+            *retry_at <= now
+                && !(change.state == ChangeState::Open && self.paused.contains_key(&change.subject))
+        };
+        let ready = self.waiting.values().filter(is_ready);
+        ready.map(|waiting| (waiting.since, waiting.change.subject.clone())).collect()
+    }
+
+    fn take(&mut self, subject: Subject, now: Time) -> Option<Change> {
+        let Waiting { change, since, .. } = self.waiting.remove(&subject)?;
+        if change.state == ChangeState::Open {
+            self.paused.insert(subject.clone(), now.plus(change.seq.0.saturating_mul(PAUSE_PER_EVENT)));
+        }
+        self.returned.insert(subject, since);
+        Some(change)
+    }
+}

@@ -1,0 +1,165 @@
+//! The rows that find a profile by the start of a [`SearchKey`]. Everything here is part of the storage format.
+//!
+//! The partition key is a keyed hash of the shortest searchable prefix. Each longer prefix is hashed too, and
+//! contributes one byte to the *path* in the clustering key. A range read therefore finds the same row for
+//! any of these prefixes, and the row holds no text.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+use holdfast_base::codec::Row;
+use holdfast_base::types::ContactId;
+use holdfast_domain::contact::{KeyKind, Probe, Profile, SearchKey};
+
+use super::keys::{NAME_PARTS, partition};
+use super::rows::{VERSION, delete, encode, put};
+use super::{ContactReader, Hasher};
+use crate::rows::{Mutation, ReadError, Slice, Table};
+
+/// How many characters after the shortest prefix contribute a byte to the path.
+const PATH_BYTES: usize = 12;
+/// The maximum number of rows that a search reads from each partition.
+const ROWS_PER_PART: usize = 200;
+const PROGRESS: Bytes = Bytes::from_static(b"w");
+
+/// The progress of the backfill, which adds prefix rows for profiles stored below level 4.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct Progress {
+    /// The stamp of the last write.
+    #[store(1)]
+    pub stamp: u64,
+    /// How many partitions of the contact list have been processed.
+    #[store(2)]
+    pub buckets: u64,
+}
+
+impl Progress {
+    /// The total number of partitions in the contact list.
+    pub const BUCKETS: u64 = 256;
+
+    /// Whether every profile has its rows.
+    #[must_use]
+    pub const fn is_finished(&self) -> bool {
+        self.buckets >= Self::BUCKETS
+    }
+
+    /// The write that stores the progress, with `stamp` as its timestamp.
+    #[must_use]
+    pub fn put(&self) -> Mutation {
+        put(PROGRESS, Bytes::new(), encode(self), self.stamp)
+    }
+}
+
+/// The key of one row.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PrefixRow {
+    partition: Bytes,
+    /// Three parts: the path, padded with zeros; a bit mask of the path positions at which a word ends; and
+    /// the profile's id.
+    clustering: Bytes,
+}
+
+impl PrefixRow {
+    /// Writes the row.
+    #[must_use]
+    pub fn put(&self, stamp: u64) -> Mutation {
+        put(self.partition.clone(), self.clustering.clone(), Bytes::from_static(&[VERSION]), stamp)
+    }
+
+    /// Deletes the row.
+    #[must_use]
+    pub fn delete(&self, stamp: u64) -> Mutation {
+        delete(self.partition.clone(), self.clustering.clone(), stamp)
+    }
+}
+
+/// The location of the search keys that start with a given text.
+struct Place {
+    head: u128,
+    head_chars: usize,
+    /// No byte is 0 or 255.
+    path: Vec<u8>,
+}
+
+impl Place {
+    fn new(hasher: &Hasher, kind: KeyKind, text: &str) -> Self {
+        let purpose = match kind {
+            KeyKind::Name => "name prefix",
+            KeyKind::Identifier => "identifier prefix",
+        };
+        let head_chars = kind.shortest_prefix(text).min(text.chars().count());
+        let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(head_chars);
+        let mut hashes = ends.map(|end| hasher.hash(purpose, &[&text.as_bytes()[..end]]));
+        let head = hashes.next().expect("the shortest prefix is never longer than the text");
+        let path = hashes.take(PATH_BYTES).map(|hash| hash.to_be_bytes()[0].clamp(1, 254)).collect();
+        Self { head, head_chars, path }
+    }
+
+    fn partition(&self, part: u8) -> Bytes {
+        partition(b'x', &(self.head ^ u128::from(part)).to_be_bytes())
+    }
+
+    /// The mask bit for a word that ends after `chars` characters. All words that end beyond the path share
+    /// the last bit.
+    fn end_bit(&self, chars: usize) -> u16 {
+        chars.checked_sub(self.head_chars).map_or(0, |length| 1 << length.min(PATH_BYTES))
+    }
+}
+
+impl Hasher {
+    /// The prefix rows of a profile.
+    #[must_use]
+    pub fn prefix_rows(&self, profile: &Profile) -> BTreeSet<PrefixRow> {
+        let row = |key: SearchKey| {
+            let mut place = Place::new(self, key.kind, &key.text);
+            place.path.resize(PATH_BYTES, 0);
+            let ends = key.ends.iter().fold(0_u16, |bits, end| bits | place.end_bit(*end));
+            PrefixRow {
+                partition: place.partition(profile.id.0[0] / NAME_PARTS),
+                clustering: [&place.path[..], &ends.to_be_bytes(), &profile.id.0].concat().into(),
+            }
+        };
+        SearchKey::of(profile).map(row).collect()
+    }
+}
+
+/// The profiles that may match.
+pub(super) struct Listing {
+    pub ids: BTreeSet<ContactId>,
+    /// Whether no other profile matches.
+    pub is_complete: bool,
+}
+
+impl ContactReader {
+    /// Reads the progress of the prefix backfill.
+    pub async fn prefix_progress(&self) -> Result<Progress, ReadError> {
+        Ok(self.single(PROGRESS).await?.unwrap_or_default())
+    }
+
+    pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Listing, ReadError> {
+        if probe.is_initial() {
+            return Ok(Listing { ids: BTreeSet::new(), is_complete: false });
+        }
+        let place = Place::new(&self.hasher, probe.kind, &probe.text);
+        let read = |part: u8| {
+            self.rows.read(Slice {
+                table: Table::Contacts,
+                partition: place.partition(part),
+                from: place.path.clone().into(),
+                to: Some([&place.path[..], &[u8::MAX]].concat().into()),
+                limit: ROWS_PER_PART,
+                bytes: holdfast_base::limits::PAGE_BYTES,
+                reverse: false,
+            })
+        };
+        let pages = try_join_all((0..NAME_PARTS).map(read)).await?;
+        let end = place.end_bit(probe.text.chars().count());
+        let ids = pages.iter().flat_map(|page| &page.rows).filter_map(|row| {
+            let (ends, id) = row.clustering.get(PATH_BYTES..)?.split_first_chunk::<2>()?;
+            let is_match = probe.is_prefix || u16::from_be_bytes(*ends) & end != 0;
+            id.try_into().ok().filter(|_| is_match).map(ContactId)
+        });
+        Ok(Listing { ids: ids.collect(), is_complete: pages.iter().all(|page| !page.more) })
+    }
+}

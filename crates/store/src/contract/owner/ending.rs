@@ -1,0 +1,182 @@
+//! The steps of dormancy (rule 20) and archiving (rule 16).
+
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, Time};
+
+use super::{Owner, land};
+use crate::journal::lists::{self, ListPosition};
+use crate::journal::record::{Parts, RecordHead, delete_journal};
+use crate::reading;
+use crate::rows::{Mutation, ReadError};
+
+/// How many times a failed page read is retried while building a record.
+const READS: usize = 20;
+
+impl Owner {
+    /// Deletes the active-list rows that the new row at `place` replaces. The new row must be stored and
+    /// covered by a fence check.
+    pub(super) async fn replaced(&mut self, id: &JournalId, place: ListPosition) {
+        let old = self.listing.replaced_rows(id, place);
+        let deletes = self.unlists(id, old);
+        self.write(deletes).await;
+    }
+
+    /// Dormancy, step 1: returns the mutation that stores the wake-up row. The first call in an epoch adds a
+    /// mutation that stores the *mark*: the position at which reads of the wake-up list start.
+    ///
+    /// # Errors
+    /// The wake-up mark could not be read.
+    pub async fn drowse(&mut self, id: &JournalId, due: Time) -> Result<(Time, Vec<Mutation>), ReadError> {
+        if self.wake_mark.is_none() {
+            self.due(Time(0)).await?;
+        }
+        let mark = self.wake_mark.unwrap_or_default();
+        let due = due.max(mark);
+        let mut rows = vec![lists::wake_at(self.shard, due, id, self.stamps.next_stamp())];
+        if !self.wake_marked {
+            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.next_stamp()));
+            self.wake_marked = true;
+        }
+        Ok((due, rows))
+    }
+
+    /// Dormancy, step 2: returns the deletes of the active-list rows. The wake-up must be stored and covered
+    /// by a fence check.
+    pub fn unlist(&mut self, id: &JournalId) -> Vec<Mutation> {
+        self.journal_mut(id).window.unlisted();
+        let places = self.listing.remove_all(id);
+        self.unlists(id, places)
+    }
+
+    /// Runs all steps of dormancy and unloads the journal. Returns whether they succeeded.
+    ///
+    /// # Errors
+    /// A read or fence check failed.
+    pub async fn sleep(&mut self, id: &JournalId, due: Time) -> Result<bool, ReadError> {
+        let (_, rows) = self.drowse(id, due).await?;
+        if !self.write(rows).await {
+            return Ok(false);
+        }
+        if self.rules.delete_after_fence_check && !self.check_fence().await? {
+            return Ok(false);
+        }
+        let deletes = self.unlist(id);
+        let gone = self.write(deletes).await;
+        self.journals.remove(id);
+        Ok(gone)
+    }
+
+    /// The delete of a wake-up. The journal's active-list row for this epoch must be stored and covered by a
+    /// fence check.
+    pub fn woken(&mut self, due: Time, id: &JournalId) -> Mutation {
+        lists::woken(self.shard, due, id, self.stamps.next_stamp())
+    }
+
+    /// Advances the wake-up mark. All earlier wake-ups must have been handled.
+    pub fn mark_wakeups(&mut self, from: Time) -> Mutation {
+        self.wake_mark = Some(from);
+        self.wake_marked = true;
+        lists::mark_wakeups(self.shard, from, self.stamps.next_stamp())
+    }
+
+    /// Adds the oldest journals to the end of the active list again, so that reads can start at a later
+    /// position and skip tombstones. Returns their new positions and the writes.
+    pub fn tend(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
+        let mut anew = Vec::new();
+        let mut writes = Vec::new();
+        for id in self.listing.entries_to_relist(limits::LIST_ANEW) {
+            let at = self.stamps.place();
+            self.listing.listed(at.0, &id);
+            writes.push(lists::list(self.shard, &id, at));
+            anew.push((id, at.0));
+        }
+        (anew, writes)
+    }
+
+    /// The write of a new active-list mark, if it would skip enough tombstones.
+    pub fn mark_active(&mut self) -> Option<Mutation> {
+        let mark = self.listing.advance(self.stamps.next())?;
+        Some(lists::mark_active(self.shard, mark, self.stamps.next_stamp()))
+    }
+
+    /// Deletes the old rows of relisted journals, once the new ones are stored and covered by a fence check.
+    pub async fn settle(&mut self, anew: Vec<(JournalId, ListPosition)>) {
+        for (id, place) in anew {
+            self.replaced(&id, place).await;
+        }
+    }
+
+    /// Archiving, step 1: writes the record, with part 0 last.
+    ///
+    /// # Errors
+    /// The journal could not be read.
+    pub async fn record(&self, id: &JournalId) -> Result<RecordHead, ReadError> {
+        let journal = self.journal(id);
+        let published = journal.window.published();
+        let last = if self.rules.record_of_published { published } else { journal.window.last() };
+        let mut parts = Parts::default();
+        let mut at = Seq(0);
+        while at < last {
+            let read = || reading::rows(&*self.rows, id, &journal.chain, (at, last), limits::PAGE_EVENTS);
+            let mut page = read().await;
+            for _ in 0..READS {
+                if page.is_ok() {
+                    break;
+                }
+                page = read().await;
+            }
+            let page = page?;
+            for (seq, stored) in page {
+                at = seq;
+                if let Some(part) = parts.push(id, seq, stored.body) {
+                    self.write_until_stored(vec![part]).await;
+                }
+            }
+        }
+        assert!(self.write(parts.close(id).into_iter().collect()).await, "the last part should be stored");
+        let proof = RecordHead { parts: parts.count(), last, state: b"state".to_vec() };
+        assert!(self.write(vec![proof.put(id)]).await, "part 0 of the record should be stored");
+        Ok(proof)
+    }
+
+    /// Archiving, step 2: deletes the segments, then the `heads` partition.
+    pub async fn bury(&mut self, id: &JournalId, last: Seq) {
+        let (segments, heads) = delete_journal(id, last);
+        for segment in segments {
+            assert!(self.write(vec![segment]).await, "the segment should be deleted");
+        }
+        assert!(self.write(vec![heads]).await, "the `heads` partition should be deleted");
+        self.journals.remove(id);
+    }
+
+    /// Archiving, step 3: unlists the journal. Until then, a successor finds it and completes the work.
+    pub async fn strike(&mut self, id: &JournalId) -> bool {
+        let places = self.listing.remove_all(id);
+        let deletes = self.unlists(id, places);
+        self.write(deletes).await
+    }
+
+    /// Lists and then unlists these journals without writing events, to produce tombstones quickly.
+    pub async fn pass_through(&mut self, ids: &[JournalId]) {
+        let mut active_rows = Vec::new();
+        for id in ids {
+            let at = self.stamps.place();
+            self.listing.listed(at.0, id);
+            active_rows.push(lists::list(self.shard, id, at));
+        }
+        assert!(land(&*self.rows, active_rows).await, "the active-list rows should be stored");
+        let mut ends = Vec::new();
+        for id in ids {
+            let places = self.listing.remove_all(id);
+            ends.extend(self.unlists(id, places));
+        }
+        assert!(land(&*self.rows, ends).await, "the active-list rows should be deleted");
+    }
+
+    fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
+        places
+            .into_iter()
+            .map(|place| lists::unlist(self.shard, id, place, self.stamps.next_stamp()))
+            .collect()
+    }
+}

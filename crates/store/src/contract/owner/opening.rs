@@ -1,0 +1,154 @@
+//! The steps of a takeover (rules 4 to 6): fence, read and adopt.
+
+use holdfast_base::types::{JournalId, Seq, Time};
+
+use super::{Journal, Owner};
+use crate::erasure::Marker;
+use crate::journal::adopt::{Read, Verdict, adopt};
+use crate::journal::keys;
+use crate::journal::record::RecordHead;
+use crate::journal::window::Window;
+use crate::reading::{self, Proof};
+use crate::rows::{FenceKey, ReadError, Table};
+
+/// The result of opening a journal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Opened {
+    /// The journal does not exist.
+    Empty,
+    /// The journal was adopted up to this seq.
+    Journal(Seq),
+    /// The journal is archived.
+    Over(RecordHead),
+    /// The journal is erased.
+    Erased(Marker),
+    /// A row of a later epoch shows that this owner was evicted.
+    Deposed,
+    /// The store has lost published events.
+    Damaged,
+}
+
+impl Owner {
+    /// Rule 4: stores an evicted incarnation's fence. Number 0 fences a whole generation.
+    ///
+    /// # Errors
+    /// The fence might not be stored, so the caller must not read yet.
+    pub async fn fence(&self, of: FenceKey) -> Result<(), String> {
+        if !self.rules.fence_first {
+            return Ok(());
+        }
+        self.rows.fence(of).await.map_err(|error| error.to_string())
+    }
+
+    /// Reads the `heads` partition, the segments and then the record (rule 5), and adopts the result (rule
+    /// 6).
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn open(&mut self, id: &JournalId) -> Result<Opened, ReadError> {
+        let early = if self.rules.record_last { None } else { Some(self.read_record(id).await?) };
+        let mut read = self.read_heads(id).await?;
+        self.read_segments(id, &mut read).await?;
+        let record = match early {
+            Some(record) => record,
+            None => self.read_record(id).await?,
+        };
+        Ok(self.adopt(id, read, record))
+    }
+
+    /// Rule 5, first read: the epoch starts and the checkpoint.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn read_heads(&self, id: &JournalId) -> Result<Read, ReadError> {
+        reading::heads(&*self.rows, id).await
+    }
+
+    /// Rule 5, second read: the events.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn read_segments(&self, id: &JournalId, read: &mut Read) -> Result<(), ReadError> {
+        reading::segments(&*self.rows, id, read).await
+    }
+
+    /// Rule 5, last read: the record or marker.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn read_record(&self, id: &JournalId) -> Result<Option<Proof>, ReadError> {
+        reading::proof(&*self.rows, id).await
+    }
+
+    /// Rule 6: adopts the rows that were read.
+    pub fn adopt(&mut self, id: &JournalId, read: Read, record: Option<Proof>) -> Opened {
+        match record {
+            Some(Proof::Record(head)) => return Opened::Over(head),
+            Some(Proof::Erased(marker)) => return Opened::Erased(marker),
+            None => {}
+        }
+        let mut journal = Journal {
+            adopted: None,
+            window: Window::open(Seq(0), Seq(0), false),
+            chain: Vec::new(),
+            events: std::collections::BTreeMap::new(),
+            writes: Vec::new(),
+            read,
+        };
+        let opened = match adopt(&journal.read, self.epoch) {
+            Verdict::Deposed => return Opened::Deposed,
+            Verdict::Damaged { .. } => return Opened::Damaged,
+            Verdict::Empty => Opened::Empty,
+            Verdict::Adopted(adopted) => {
+                journal.window = Window::open(adopted.watermark, adopted.last, adopted.claimed);
+                journal.chain = adopted.chain.clone();
+                let rows = adopted.rows.iter();
+                journal.events.extend(rows.map(|(_, seq, stored)| (*seq, stored.body.clone())));
+                let last = adopted.last;
+                journal.adopted = (!adopted.claimed).then_some(adopted);
+                Opened::Journal(last)
+            }
+        };
+        if !self.rules.take_before_ack {
+            journal.window.publish(journal.window.last());
+        }
+        self.journals.insert(id.clone(), journal);
+        opened
+    }
+
+    /// Reads the journals on the shard's active list, without duplicates.
+    ///
+    /// # Errors
+    /// The store does not respond, or a later owner has written to the list.
+    pub async fn list(&mut self) -> Result<Vec<JournalId>, String> {
+        let active = reading::active(&*self.rows, self.shard).await.map_err(|error| error.to_string())?;
+        let later = active.rows.iter().any(|(place, _)| place.epoch > self.epoch);
+        if later || active.mark.epoch > self.epoch {
+            return Err("deposed".into());
+        }
+        self.listing.found(active.mark, &active.rows, active.unread == 0);
+        let mut ids: Vec<_> = active.rows.into_iter().map(|(_, id)| id).collect();
+        ids.sort();
+        ids.dedup();
+        Ok(ids)
+    }
+
+    /// Reads the wake-ups from the list's stored start position (its *mark*) up to `now`.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn due(&mut self, now: Time) -> Result<Vec<(Time, JournalId)>, ReadError> {
+        let mark = reading::mark(&*self.rows, Table::Wakeups, self.shard).await?;
+        self.wake_mark = Some(mark.as_ref().map_or(Time(0), keys::due_of));
+        let mut from = mark.unwrap_or(reading::AFTER_MARK);
+        let mut all = Vec::new();
+        loop {
+            let found = reading::due(&*self.rows, self.shard, from, now).await?;
+            if found.due.is_empty() {
+                return Ok(all);
+            }
+            all.extend(found.due);
+            from = found.from;
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! What remains of an erased conversation's head.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::codec::Row;
+use holdfast_base::types::{JournalId, Seq, SessionId, Time};
+use holdfast_domain::session::{Head, RecordState};
+use holdfast_domain::stored::encode_head;
+
+use super::ERASED;
+use crate::journal::record::put_head;
+use crate::rows::Mutation;
+
+/// The fields of a head that an erasure keeps. None of them describes the customer. The default value is used
+/// for a conversation that has no stored data.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct Stub {
+    #[peer(1)]
+    seq: Seq,
+    #[peer(2)]
+    service: String,
+    #[peer(3)]
+    unit: String,
+    #[peer(4)]
+    config: u64,
+    #[peer(5)]
+    started: Time,
+    #[peer(6)]
+    ended: Time,
+    #[peer(7)]
+    last_at: Time,
+    #[peer(8)]
+    thread: Option<SessionId>,
+    #[peer(9)]
+    channel: Option<String>,
+}
+
+impl Stub {
+    /// Builds the stub from a head. That head may already be a stub.
+    #[must_use]
+    pub fn of(head: &Head) -> Self {
+        Self {
+            seq: head.seq,
+            service: head.service.clone(),
+            unit: head.unit.clone(),
+            config: head.config,
+            started: head.started,
+            ended: head.ended.unwrap_or(head.last_at),
+            last_at: head.last_at,
+            thread: head.thread,
+            channel: head.channel.clone(),
+        }
+    }
+
+    /// Converts the stub to a `Head`, the form in which it is stored.
+    #[must_use]
+    pub fn head(self, id: SessionId) -> Head {
+        let Self { seq, service, unit, config, started, ended, last_at, thread, channel } = self;
+        Head {
+            id,
+            seq,
+            state: RecordState::Closed,
+            service,
+            unit,
+            config,
+            contact: BTreeMap::new(),
+            identity: None,
+            email: None,
+            agents: Vec::new(),
+            started,
+            ended: Some(ended),
+            last_at,
+            disposition: None,
+            messages: 0,
+            queue: None,
+            last_agent: None,
+            contact_id: None,
+            contact_verified: false,
+            thread,
+            parking: None,
+            tags: Vec::new(),
+            missed_deadlines: 0,
+            inbox: None,
+            waiting_since: None,
+            has_unknown_action: false,
+            mentions: Vec::new(),
+            excerpt: None,
+            channel,
+            undelivered: Vec::new(),
+            follow_up: None,
+            erased: true,
+        }
+    }
+
+    /// The write that permanently replaces the conversation's head with this stub.
+    #[must_use]
+    pub fn put(self, id: SessionId) -> Mutation {
+        put_head(&JournalId::Session(id), encode_head(&self.head(id)), ERASED)
+    }
+}

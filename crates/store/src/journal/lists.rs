@@ -1,0 +1,354 @@
+//! Rule 20: a shard's active list and wake-up list. Their rows are inserted and deleted with timestamps made
+//! of the epoch and a counter, so a later epoch always wins without a clock.
+//!
+//! Cassandra scans a tombstone for every deleted row, so a list keyed by journal id would slow down as
+//! journals end. An active-list row is instead keyed by its *position*, the epoch and counter at which it was
+//! written. Tombstones then collect at the low end, and the **mark**, a row that sorts first, tells readers
+//! where to start. These rules ensure that a successor still finds every journal:
+//!
+//! - *Rows.* A journal may have several rows, and one is enough for a successor to find it. Each position is
+//!   written only once, by the owner in that position's epoch.
+//! - *Deletes.* An owner may delete a row, or move the mark beyond it, only after a replacement is stored: a
+//!   higher row of the same journal, its wake-up or its record. A higher row or a wake-up also needs a clean
+//!   fence check that began after it was stored. That check proves that the replacement was on a quorum
+//!   before this owner's fence, so every successor finds the replacement, whichever list it reads first.
+//! - *Marks.* An owner moves the mark only after reading the whole list from the previous mark. It never
+//!   moves the mark beyond a row that is still being written, and never moves it back. The mark's write
+//!   timestamp contains the owner's epoch.
+//! - *Later epochs.* An owner that finds a position or mark of a later epoch has been evicted.
+//! - *Wake-ups.* That list's mark is a time before which no wake-up is pending. An evicted owner with a fast
+//!   clock could write one that is too high. Each owner therefore overwrites the mark before or together with
+//!   its first wake-up write. The new mark is no higher than the mark that the owner read. If a new wake-up
+//!   would be due before the mark, the owner postpones it to the mark's time.
+//!
+//! An evicted owner's late active-list mark is harmless: it hides only positions of its own and earlier
+//! epochs. Either that owner saw such a row and stored a replacement as described under *Deletes*, or no
+//! acknowledgement depended on the row. A lost or late mark only makes a read longer. A deleted row that
+//! reappears is either below the mark or overridden by the record (rule 17).
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Time};
+use minicbor::Encoder;
+
+use super::{Epoch, Unreadable, keys, walk};
+use crate::rows::{Mutation, Table};
+
+/// The counter has 22 bits. Before it overflows, the worker releases the shard to itself to get a new epoch.
+pub const K_MAX: u32 = (1 << 22) - 1;
+
+/// The format version of a mark.
+const VERSION: u8 = 1;
+
+/// Tombstones are counted in ranges of this many positions.
+const CHUNK: u32 = 64;
+
+/// A write timestamp: `generation (20 bits) | epoch counter (21) | k (22)`.
+#[must_use]
+pub fn stamp(epoch: Epoch, k: u32) -> i64 {
+    let generation = i64::from(epoch.generation() & 0xf_ffff);
+    let counter = i64::from(epoch.counter() & 0x1f_ffff);
+    (generation << 43) | (counter << 22) | i64::from(k.min(K_MAX))
+}
+
+/// The position of an active-list row.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ListPosition {
+    /// The epoch that wrote the row.
+    pub epoch: Epoch,
+    /// The worker's counter at that time.
+    pub k: u32,
+}
+
+/// The logical clock from which a shard's worker takes timestamps and positions during one epoch.
+#[derive(Clone, Debug)]
+pub struct ListClock {
+    epoch: Epoch,
+    k: u32,
+}
+
+impl ListClock {
+    /// A new worker's counter.
+    #[must_use]
+    pub fn new(epoch: Epoch) -> Self {
+        Self { epoch, k: 0 }
+    }
+
+    /// The next timestamp; grows with every insert or delete of this epoch.
+    pub fn next_stamp(&mut self) -> i64 {
+        self.k += 1;
+        stamp(self.epoch, self.k)
+    }
+
+    /// The timestamp for an amended record's head. Like [`Self::next_stamp`], it grows with each call. It
+    /// comes from the upper half of the epoch's counter range, so it is higher than the timestamps of earlier
+    /// heads, which use a seq as their counter.
+    pub fn next_high_stamp(&mut self) -> i64 {
+        self.k += 2;
+        stamp(self.epoch, K_MAX / 2 + self.k / 2)
+    }
+
+    /// Allocates the position and timestamp of a new active-list row.
+    pub fn place(&mut self) -> (ListPosition, i64) {
+        let timestamp = self.next_stamp();
+        (ListPosition { epoch: self.epoch, k: self.k }, timestamp)
+    }
+
+    /// The lowest position that has not been allocated.
+    #[must_use]
+    pub fn next(&self) -> ListPosition {
+        ListPosition { epoch: self.epoch, k: self.k + 1 }
+    }
+
+    /// Whether the counter is almost exhausted, so that the shard needs a new epoch.
+    #[must_use]
+    pub fn nearly_used_up(&self) -> bool {
+        self.k > K_MAX - 4096
+    }
+
+    /// Skips ahead until [`Self::nearly_used_up`] holds.
+    pub fn use_up(&mut self) {
+        self.k = self.k.max(K_MAX - 4095);
+    }
+}
+
+/// Lists a journal as active.
+#[must_use]
+pub fn list(shard: u16, id: &JournalId, (place, timestamp): (ListPosition, i64)) -> Mutation {
+    Mutation::Put {
+        table: Table::ActiveSessions,
+        partition: keys::shard(shard),
+        clustering: keys::active(place, id),
+        value: Bytes::from_static(&[1]),
+        timestamp,
+    }
+}
+
+/// Deletes one of a journal's active-list rows.
+#[must_use]
+pub fn unlist(shard: u16, id: &JournalId, place: ListPosition, timestamp: i64) -> Mutation {
+    Mutation::Delete {
+        table: Table::ActiveSessions,
+        partition: keys::shard(shard),
+        clustering: keys::active(place, id),
+        timestamp,
+    }
+}
+
+/// Stores the wake-up time of a journal that becomes dormant.
+#[must_use]
+pub fn wake_at(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation {
+    Mutation::Put {
+        table: Table::Wakeups,
+        partition: keys::shard(shard),
+        clustering: keys::wakeup(due, id),
+        value: Bytes::from_static(&[1]),
+        timestamp,
+    }
+}
+
+/// Deletes a wake-up.
+#[must_use]
+pub fn woken(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation {
+    Mutation::Delete {
+        table: Table::Wakeups,
+        partition: keys::shard(shard),
+        clustering: keys::wakeup(due, id),
+        timestamp,
+    }
+}
+
+/// Sets the position at which reads of the active list start.
+#[must_use]
+pub fn mark_active(shard: u16, from: ListPosition, timestamp: i64) -> Mutation {
+    mark(Table::ActiveSessions, shard, &keys::place(from), timestamp)
+}
+
+/// Sets the time at which reads of the wake-up list start.
+#[must_use]
+pub fn mark_wakeups(shard: u16, from: Time, timestamp: i64) -> Mutation {
+    mark(Table::Wakeups, shard, &from.0.to_be_bytes(), timestamp)
+}
+
+fn mark(table: Table, shard: u16, from: &[u8], timestamp: i64) -> Mutation {
+    let mut value = vec![VERSION];
+    Encoder::new(&mut value).map(1).and_then(|e| e.u8(0)?.bytes(from)).expect("writing to a Vec cannot fail");
+    Mutation::Put {
+        table,
+        partition: keys::shard(shard),
+        clustering: Bytes::new(),
+        value: value.into(),
+        timestamp,
+    }
+}
+
+/// Decodes a mark into the clustering key at which reads start.
+///
+/// # Errors
+/// The value is damaged or has a newer version.
+pub fn read_mark(value: &[u8]) -> Result<Bytes, Unreadable> {
+    let mut from = Bytes::new();
+    walk(("mark", VERSION), value, 0..1, |key, decoder| {
+        if key == 0 {
+            from = Bytes::copy_from_slice(decoder.bytes()?);
+        }
+        Ok(key == 0)
+    })?;
+    Ok(from)
+}
+
+/// A journal's row on the active list.
+#[derive(Clone, Debug)]
+struct Listed {
+    id: JournalId,
+    /// Its journal is leaving the list, and must not be relisted.
+    ends: bool,
+}
+
+/// An owner's in-memory copy of its shard's active list.
+#[derive(Clone, Debug)]
+pub struct ActiveList {
+    epoch: Epoch,
+    /// The rows that readers must still find, including those being written. They limit how far the mark can
+    /// advance.
+    rows: BTreeMap<ListPosition, Listed>,
+    /// The positions of each journal, in ascending order.
+    places: BTreeMap<JournalId, Vec<ListPosition>>,
+    /// The number of deleted rows above the mark, per `CHUNK` of positions.
+    tombstones: BTreeMap<ListPosition, usize>,
+    mark: ListPosition,
+    /// Whether the whole stored list was read and decoded. The mark may move only then.
+    is_complete: bool,
+    recent_deletes: u32,
+}
+
+impl ActiveList {
+    /// An empty list, before the stored one is read.
+    #[must_use]
+    pub fn new(epoch: Epoch) -> Self {
+        Self {
+            epoch,
+            rows: BTreeMap::new(),
+            places: BTreeMap::new(),
+            tombstones: BTreeMap::new(),
+            mark: ListPosition::default(),
+            is_complete: false,
+            recent_deletes: 0,
+        }
+    }
+
+    /// Adds the rows that were read from `mark` onward. `is_complete` means that all of them could be
+    /// decoded. Rows of this epoch are skipped: they are already known, and may have been deleted during the
+    /// read.
+    pub fn found(&mut self, mark: ListPosition, rows: &[(ListPosition, JournalId)], is_complete: bool) {
+        self.mark = mark;
+        self.is_complete = is_complete;
+        let own = self.epoch;
+        rows.iter().filter(|(place, _)| place.epoch < own).for_each(|(place, id)| self.listed(*place, id));
+    }
+
+    /// Records a row that is stored or about to be sent.
+    pub fn listed(&mut self, place: ListPosition, id: &JournalId) {
+        if self.rows.insert(place, Listed { id: id.clone(), ends: false }).is_none() {
+            let places = self.places.entry(id.clone()).or_default();
+            places.insert(places.partition_point(|known| *known < place), place);
+        }
+    }
+
+    /// The journal's latest position in this epoch, if it has one.
+    #[must_use]
+    pub fn own(&self, id: &JournalId) -> Option<ListPosition> {
+        self.places(id).last().copied().filter(|place| place.epoch == self.epoch)
+    }
+
+    /// The journal's positions, in ascending order.
+    #[must_use]
+    pub fn places(&self, id: &JournalId) -> &[ListPosition] {
+        self.places.get(id).map_or(&[], Vec::as_slice)
+    }
+
+    /// Removes the journal's rows below `by`, and returns them for deletion. The row at `by` must be stored
+    /// and covered by a fence check.
+    pub fn replaced_rows(&mut self, id: &JournalId, by: ListPosition) -> Vec<ListPosition> {
+        let places = self.places(id);
+        let old = places[..places.partition_point(|known| *known < by)].to_vec();
+        self.remove_rows(id, &old);
+        old
+    }
+
+    /// Removes all of the journal's rows, and returns them for deletion. Its record or wake-up must have
+    /// replaced them.
+    pub fn remove_all(&mut self, id: &JournalId) -> Vec<ListPosition> {
+        let all = self.places(id).to_vec();
+        self.remove_rows(id, &all);
+        all
+    }
+
+    /// The journal's rows that `begin_end` has not flagged, such as those found or written after it was
+    /// called.
+    #[must_use]
+    pub fn unended_rows(&self, id: &JournalId) -> Vec<ListPosition> {
+        let ends = |place: &ListPosition| self.rows.get(place).is_some_and(|row| row.ends);
+        self.places(id).iter().copied().filter(|place| !ends(place)).collect()
+    }
+
+    /// Excludes the rows of an ending journal from relisting, and returns them. The mark cannot advance past
+    /// them until they are removed.
+    pub fn begin_end(&mut self, id: &JournalId) -> Vec<ListPosition> {
+        let all = self.places(id).to_vec();
+        for place in &all {
+            self.rows.entry(*place).and_modify(|row| row.ends = true);
+        }
+        all
+    }
+
+    /// Up to `count` journals from the start of the list that should get a new row. A journal qualifies if
+    /// its row is from an earlier epoch, or if that row prevents the mark from skipping many tombstones.
+    #[must_use]
+    pub fn entries_to_relist(&self, count: usize) -> Vec<JournalId> {
+        let tombstone_count: usize = self.tombstones.values().sum();
+        let crowded = tombstone_count > limits::LIST_TOMBSTONES.max(2 * self.rows.len());
+        let lowest = self.rows.iter().take(limits::LIST_AHEAD).filter(|(place, row)| {
+            (crowded || place.epoch < self.epoch) && !row.ends && self.places(&row.id).len() == 1
+        });
+        let ids = lowest.map(|(_, row)| row.id.clone()).take(count);
+        if self.is_complete { ids.collect() } else { Vec::new() }
+    }
+
+    /// Advances the mark if that skips enough tombstones, and returns it. `next` is the next free position.
+    pub fn advance(&mut self, next: ListPosition) -> Option<ListPosition> {
+        // An empty list gets no further deletes, so its mark advances without waiting for `CHUNK` deletes.
+        if !self.is_complete || (self.recent_deletes < CHUNK && !self.rows.is_empty()) {
+            return None;
+        }
+        self.recent_deletes = 0;
+        let low = self.rows.first_key_value().map_or(next, |(place, _)| *place);
+        let behind: usize = self.tombstones.range(..chunk(low)).map(|(_, count)| count).sum();
+        if behind < limits::LIST_MARK_EVERY || low <= self.mark {
+            return None;
+        }
+        self.tombstones = self.tombstones.split_off(&chunk(low));
+        self.mark = low;
+        Some(low)
+    }
+
+    fn remove_rows(&mut self, id: &JournalId, dead: &[ListPosition]) {
+        for place in dead {
+            self.rows.remove(place);
+            *self.tombstones.entry(chunk(*place)).or_default() += 1;
+            self.recent_deletes += 1;
+        }
+        if let Some(places) = self.places.get_mut(id) {
+            places.retain(|known| !dead.contains(known));
+            if places.is_empty() {
+                self.places.remove(id);
+            }
+        }
+    }
+}
+
+const fn chunk(place: ListPosition) -> ListPosition {
+    ListPosition { epoch: place.epoch, k: place.k / CHUNK * CHUNK }
+}

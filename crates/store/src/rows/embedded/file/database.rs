@@ -1,0 +1,107 @@
+//! Opens and checkpoints the redb file, and translates its errors for operators.
+
+use std::io::ErrorKind;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use redb::{
+    Builder, Database, DatabaseError, Durability, Error, ReadableDatabase, ReadableTable as _,
+    StorageBackend, StorageError, TableDefinition, WriteTransaction,
+};
+
+use crate::rows::embedded::OpenError;
+
+/// The rows of all tables, in the layout of the `key` module.
+pub(in super::super) const ROWS: TableDefinition<'_, &'static [u8], &'static [u8]> =
+    TableDefinition::new("rows");
+/// The file's format version.
+const META: TableDefinition<'_, &'static str, u32> = TableDefinition::new("meta");
+/// The last *lap* (one pass over half of the write-ahead log) that the database includes.
+const LOG: TableDefinition<'_, &'static str, u64> = TableDefinition::new("log");
+/// The format of keys, values and log that this release writes and reads.
+const FORMAT: u32 = 1;
+
+/// Opens the database, recovering from a crash if necessary. An empty backend becomes a new store.
+pub(in super::super) fn open(
+    backend: impl StorageBackend,
+    name: &str,
+    cache: usize,
+) -> Result<Database, OpenError> {
+    // After a kill, the page cache may hold commits that are not on disk. Sync them first, or a power failure
+    // could undo data that readers have already seen.
+    backend.sync_data().map_err(|e| OpenError::io(std::path::Path::new(name), e.into()))?;
+    let open = || -> Result<Database, Error> {
+        let database = Builder::new().set_cache_size(cache).create_with_backend(backend)?;
+        prepare(&database)?;
+        Ok(database)
+    };
+    // A corrupt page can trigger an assertion in redb, which is reported as damage.
+    let database = match catch_unwind(AssertUnwindSafe(open)) {
+        Ok(result) => result.map_err(|e| explain_any(name, &e))?,
+        Err(_) => return Err(OpenError::damaged(name, "an assertion failed while the file was read")),
+    };
+    match format(&database).map_err(|e| explain_any(name, &e))? {
+        Some(FORMAT) => Ok(database),
+        other => Err(OpenError::Format { name: name.to_owned(), found: other.unwrap_or(0), known: FORMAT }),
+    }
+}
+
+fn prepare(database: &Database) -> Result<(), Error> {
+    if format(database)?.is_some() {
+        return Ok(());
+    }
+    let mut txn = database.begin_write()?;
+    txn.set_quick_repair(true);
+    txn.open_table(ROWS)?;
+    txn.open_table(LOG)?.insert("applied", 0)?;
+    txn.open_table(META)?.insert("format", FORMAT)?;
+    txn.commit()?;
+    Ok(())
+}
+
+fn format(database: &Database) -> Result<Option<u32>, Error> {
+    let txn = database.begin_read()?;
+    let meta = match txn.open_table(META) {
+        Ok(meta) => meta,
+        Err(redb::TableError::TableDoesNotExist(_)) => return Ok(None),
+        Err(e) => return Err(e.into()),
+    };
+    Ok(meta.get("format")?.map(|value| value.value()))
+}
+
+/// The last lap of the log that is durable in the database.
+pub(in super::super) fn applied(database: &Database) -> Result<u64, Error> {
+    let log = database.begin_read()?.open_table(LOG)?;
+    let applied = log.get("applied")?.map(|value| value.value());
+    applied.ok_or_else(|| Error::Corrupted("the database has no write-ahead log position".into()))
+}
+
+/// Commits durably, recording the applied lap and the state that redb needs for fast crash recovery.
+pub(in super::super) fn checkpoint(mut txn: WriteTransaction, applied: u64) -> Result<(), Error> {
+    txn.open_table(LOG)?.insert("applied", applied)?;
+    txn.set_durability(Durability::Immediate)?;
+    txn.set_quick_repair(true);
+    txn.commit()?;
+    Ok(())
+}
+
+pub(in super::super) fn explain(name: &str, error: &DatabaseError) -> OpenError {
+    match error {
+        DatabaseError::Storage(StorageError::Io(e)) => explain_io(name, e),
+        DatabaseError::Storage(StorageError::Corrupted(text)) => OpenError::damaged(name, text),
+        other => OpenError::damaged(name, &other.to_string()),
+    }
+}
+
+pub(in super::super) fn explain_any(name: &str, error: &Error) -> OpenError {
+    match error {
+        Error::Io(e) => explain_io(name, e),
+        other => OpenError::damaged(name, &other.to_string()),
+    }
+}
+
+fn explain_io(name: &str, error: &std::io::Error) -> OpenError {
+    match error.kind() {
+        ErrorKind::InvalidData | ErrorKind::UnexpectedEof => OpenError::damaged(name, &error.to_string()),
+        kind => OpenError::io(std::path::Path::new(name), std::io::Error::new(kind, error.to_string())),
+    }
+}

@@ -1,0 +1,182 @@
+//! Group commit: the jobs of one commit are applied in order, and acknowledged once it is durable.
+
+use std::collections::VecDeque;
+
+use bytes::Bytes;
+use redb::Error;
+use tokio::sync::oneshot;
+
+use super::apply::{Budget, View};
+use super::queue::Weight;
+use crate::rows::{Batch, Mutation, Swap, Table, WriteError, WriteRejection};
+
+/// The reply channel of a batch.
+pub(super) type Written = oneshot::Sender<Result<(), WriteError>>;
+
+/// A queued write with its reply channel.
+#[derive(Debug)]
+pub(super) enum Job {
+    Write {
+        batch: Batch,
+        reply: Written,
+    },
+    CompareAndSet {
+        /// Table, partition key, clustering key.
+        at: (Table, Bytes, Bytes),
+        /// Expected content, new content.
+        values: (Option<Bytes>, Bytes),
+        reply: oneshot::Sender<Result<Swap, WriteError>>,
+    },
+}
+
+impl Job {
+    pub(super) fn fail(self, error: WriteError) {
+        match self {
+            Self::Write { reply, .. } => drop(reply.send(Err(error))),
+            Self::CompareAndSet { reply, .. } => drop(reply.send(Err(error))),
+        }
+    }
+
+    pub(super) fn reject(self, why: WriteRejection) {
+        self.fail(WriteError::Rejected(why));
+    }
+}
+
+/// A partition delete that spans several commits.
+#[derive(Debug)]
+pub(super) struct Deletion {
+    prefixes: VecDeque<Vec<u8>>,
+    reply: Written,
+}
+
+/// A group's tentative results. They are separate from the jobs, so that a failed attempt can be retried.
+#[derive(Debug, Default)]
+pub(super) struct Progress {
+    outcomes: Vec<Outcome>,
+    /// For each entry of `Group::deletions`, the number of partitions that are now fully deleted.
+    gone: Vec<usize>,
+}
+
+#[derive(Debug)]
+enum Outcome {
+    Done,
+    Unfinished(VecDeque<Vec<u8>>),
+    CompareAndSet(Swap),
+}
+
+/// The work of the next commit.
+#[derive(Debug, Default)]
+pub(super) struct Group {
+    pub(super) jobs: Vec<Job>,
+    /// Deletions that earlier commits began, oldest first.
+    pub(super) deletions: VecDeque<Deletion>,
+}
+
+impl Group {
+    pub(super) fn is_empty(&self) -> bool {
+        self.jobs.is_empty() && self.deletions.is_empty()
+    }
+
+    /// The total operations and bytes of the jobs.
+    pub(super) fn weight(&self) -> Weight {
+        let mut sum = Weight::default();
+        for job in &self.jobs {
+            let weight = match job {
+                Job::Write { batch, .. } => weigh(&batch.mutations),
+                Job::CompareAndSet { values, .. } => Weight { ops: 1, bytes: values.1.len() },
+            };
+            sum.ops += weight.ops;
+            sum.bytes += weight.bytes;
+        }
+        sum
+    }
+
+    /// Continues the unfinished deletions, then applies the jobs in order.
+    pub(super) fn apply(
+        &self,
+        view: &mut View<'_>,
+        mut budget: Budget,
+        progress: &mut Progress,
+    ) -> Result<(), Error> {
+        progress.outcomes.clear();
+        progress.gone.clear();
+        for deletion in &self.deletions {
+            let mut gone = 0;
+            for prefix in &deletion.prefixes {
+                if !view.delete_partition(prefix, &mut budget)? {
+                    break;
+                }
+                gone += 1;
+            }
+            progress.gone.push(gone);
+        }
+        for job in &self.jobs {
+            let outcome = match job {
+                Job::Write { batch, .. } => write(view, batch, &mut budget)?,
+                Job::CompareAndSet { at, values, .. } => {
+                    let at = (at.0, &at.1[..], &at.2[..]);
+                    let values = (values.0.as_deref(), &values.1[..]);
+                    Outcome::CompareAndSet(view.compare_and_set(at, values)?)
+                }
+            };
+            progress.outcomes.push(outcome);
+        }
+        Ok(())
+    }
+
+    /// Acknowledges the finished jobs, and keeps unfinished deletions for the next commit.
+    pub(super) fn complete(&mut self, progress: &mut Progress) {
+        let mut open = VecDeque::new();
+        for (mut deletion, gone) in std::mem::take(&mut self.deletions).into_iter().zip(&progress.gone) {
+            deletion.prefixes.drain(..gone);
+            if deletion.prefixes.is_empty() {
+                let _ = deletion.reply.send(Ok(()));
+            } else {
+                open.push_back(deletion);
+            }
+        }
+        self.deletions = open;
+        for (job, outcome) in self.jobs.drain(..).zip(progress.outcomes.drain(..)) {
+            match (job, outcome) {
+                (Job::Write { reply, .. }, Outcome::Unfinished(prefixes)) => {
+                    self.deletions.push_back(Deletion { prefixes, reply });
+                }
+                (Job::Write { reply, .. }, _) => drop(reply.send(Ok(()))),
+                (Job::CompareAndSet { reply, .. }, Outcome::CompareAndSet(claim)) => {
+                    drop(reply.send(Ok(claim)))
+                }
+                (Job::CompareAndSet { .. }, _) => unreachable!("the outcome must match the kind of job"),
+            }
+        }
+    }
+
+    /// Reports an unknown outcome for all jobs.
+    pub(super) fn fail(&mut self, why: &str) {
+        for job in self.jobs.drain(..) {
+            job.fail(WriteError::Unknown(why.into()));
+        }
+        for deletion in self.deletions.drain(..) {
+            let _ = deletion.reply.send(Err(WriteError::Unknown(why.into())));
+        }
+    }
+}
+
+fn write(view: &mut View<'_>, batch: &Batch, budget: &mut Budget) -> Result<Outcome, Error> {
+    let mut unfinished = VecDeque::new();
+    for change in &batch.mutations {
+        unfinished.extend(view.mutation(change, budget)?);
+    }
+    Ok(if unfinished.is_empty() { Outcome::Done } else { Outcome::Unfinished(unfinished) })
+}
+
+/// The operations and bytes that a batch counts against the queue's limits.
+pub(super) fn weigh(mutations: &[Mutation]) -> Weight {
+    let bytes = |change: &Mutation| match change {
+        Mutation::Put { partition, clustering, value, .. } => {
+            partition.len() + clustering.len() + value.len()
+        }
+        Mutation::Delete { partition, clustering, .. } => partition.len() + clustering.len(),
+        Mutation::DeletePartition { partition, .. } => partition.len(),
+    };
+    Weight { ops: mutations.len(), bytes: mutations.iter().map(bytes).sum() }
+}

@@ -1,0 +1,150 @@
+//! The reader threads, which serve range reads from durable data only.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use holdfast_base::limits;
+use redb::{Error, ReadableDatabase, ReadableTable as _, StorageError};
+use tokio::sync::oneshot;
+
+use super::file::database;
+use super::memory::{Base, Range, Walk, walk};
+use super::queue::{Taken, Weight};
+use super::{Shared, key};
+use crate::rows::{FenceKey, Page, ReadError, Row, Slice, Table, fences};
+
+/// A read that waits for a thread.
+#[derive(Debug)]
+pub(super) struct Read {
+    pub(super) slice: Slice,
+    pub(super) reply: oneshot::Sender<Result<Page, ReadError>>,
+}
+
+/// Serves reads until the queue is closed.
+pub(super) fn run(shared: &Shared) {
+    while step(shared, None) {}
+}
+
+/// Serves one batch of reads. Returns false when the queue is closed.
+pub(super) fn step(shared: &Shared, max_wait: Option<Duration>) -> bool {
+    let most = Weight { ops: limits::STORE_READS_PER_VIEW, bytes: usize::MAX };
+    match shared.reads.take(most, max_wait) {
+        Taken::Some(reads) => answer(shared, reads),
+        Taken::Nothing => {}
+        Taken::Closed => return false,
+    }
+    true
+}
+
+fn answer(shared: &Shared, reads: Vec<Read>) {
+    let guard = shared.database.read();
+    let Some(database) = guard.as_ref() else {
+        return reject(reads, &ReadError("the store is being reopened".into()));
+    };
+    // One snapshot serves the whole batch: it is taken after the reads arrived, so it has every write that
+    // they must see. The in-memory layers stay locked meanwhile. Otherwise, changes that are being flushed
+    // could be missing from both the snapshot and the layers.
+    let layers = shared.layers.read();
+    let view = view(database);
+    let ranges: Vec<_> = reads.iter().map(|read| Keys::of(&read.slice)).collect();
+    let over: Vec<_> = reads
+        .iter()
+        .zip(&ranges)
+        .map(|(read, keys)| layers.within(keys.range(), limit(&read.slice)))
+        .collect();
+    drop(layers);
+    let view = match view {
+        Ok(view) => view,
+        Err(e) => {
+            shared.request_reopen();
+            return reject(reads, &ReadError(e.to_string()));
+        }
+    };
+    for ((read, keys), over) in reads.into_iter().zip(ranges).zip(over) {
+        let page = page(&view, &read.slice, &keys, over).map_err(|e| {
+            // An I/O error makes redb unusable, whereas a corrupt row affects only this read.
+            if !matches!(e, StorageError::Corrupted(_)) {
+                shared.request_reopen();
+            }
+            ReadError(e.to_string())
+        });
+        // The caller may have been canceled.
+        let _ = read.reply.send(page);
+    }
+}
+
+fn reject(reads: Vec<Read>, why: &ReadError) {
+    for read in reads {
+        let _ = read.reply.send(Err(why.clone()));
+    }
+}
+
+/// Takes a snapshot of the database.
+pub(super) fn view(database: &redb::Database) -> Result<Base, Error> {
+    Ok(database.begin_read()?.open_table(database::ROWS)?)
+}
+
+/// Loads all fences. A single node has very few.
+pub(super) fn all_fences(database: &redb::Database) -> Result<Vec<FenceKey>, Error> {
+    let range = key::table_range(Table::Fences);
+    let rows = view(database)?;
+    let mut found = Vec::new();
+    for row in rows.range(&range.start[..]..&range.end[..])? {
+        let (at, _) = row?;
+        let parsed = key::split(at.value()).and_then(|(partition, number)| fences::parse(partition, number));
+        found.push(parsed.ok_or_else(|| StorageError::Corrupted("a fence has an invalid key".into()))?);
+    }
+    Ok(found)
+}
+
+/// The keys of a slice in the database.
+struct Keys {
+    prefix: usize,
+    from: Vec<u8>,
+    to: Vec<u8>,
+    reverse: bool,
+}
+
+impl Keys {
+    fn of(slice: &Slice) -> Self {
+        let mut prefix = Vec::new();
+        key::prefix(&mut prefix, slice.table, &slice.partition);
+        let from = [&prefix[..], &slice.from].concat();
+        let to = slice.to.as_ref().map_or_else(|| key::behind(&prefix), |to| [&prefix[..], to].concat());
+        // A slice that ends before it begins is empty.
+        Self { prefix: prefix.len(), to: to.max(from.clone()), from, reverse: slice.reverse }
+    }
+
+    fn range(&self) -> Range<'_> {
+        Range { from: &self.from, to: &self.to, reverse: self.reverse }
+    }
+}
+
+fn limit(slice: &Slice) -> usize {
+    slice.limit.clamp(1, limits::STORE_PAGE_ROWS)
+}
+
+fn page(
+    view: &Base,
+    slice: &Slice,
+    keys: &Keys,
+    over: Vec<(Bytes, Option<Bytes>)>,
+) -> Result<Page, StorageError> {
+    let mut page = Page::default();
+    let mut bytes = 0;
+    walk(over, view, keys.range(), |at, stored| {
+        let (value, _) = key::unstamp(slice.table, stored)
+            .ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))?;
+        let clustering = &at[keys.prefix..];
+        bytes += clustering.len() + value.len();
+        if page.rows.len() == limit(slice) || (!page.rows.is_empty() && bytes > slice.bytes) {
+            page.more = true;
+            return Ok(Walk::Stop);
+        }
+        let clustering = Bytes::copy_from_slice(clustering);
+        let value = Bytes::copy_from_slice(value);
+        page.rows.push(Row { clustering, value });
+        Ok(Walk::On)
+    })?;
+    Ok(page)
+}

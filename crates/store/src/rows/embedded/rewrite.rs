@@ -1,0 +1,166 @@
+//! Removes deleted and replaced rows from the files, while the store keeps serving.
+//!
+//! redb leaves them in free pages, so the live rows are copied to a *draft*, which then replaces the database
+//! by a rename. The copy and the flusher take turns, and the flusher also applies each lap to the rows that
+//! are already copied. The draft thus equals the database when it replaces it, and a crash at any point
+//! leaves a database that fits the log.
+//!
+//! Before the copy, the writer ends two laps early, and the flusher overwrites their halves of the log.
+
+use std::ops::Bound;
+use std::sync::atomic::Ordering;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use bytes::Bytes;
+use redb::{Database, Error, ReadableTable as _, ReadableTableMetadata};
+
+use super::file::database::{self, ROWS};
+use super::file::{FailStopBackend, FatalHandler};
+use super::memory::FrozenLap;
+use super::{Embedded, OpenError, Shared, flusher, reader};
+use crate::rows::{Batch, Rows};
+
+/// The bytes of rows that one step copies, which is the longest that a flush waits.
+const STEP_BYTES: usize = if cfg!(test) { 64 } else { 2 << 20 };
+/// How often an idle writer is woken to end a lap.
+const WAKE_EVERY: Duration = Duration::from_millis(5);
+
+/// Why the files were not rewritten. The store still has all its rows.
+#[derive(Debug, thiserror::Error)]
+pub enum RewriteError {
+    #[error("rewriting the store needs {} MiB more free disk space", .0.div_ceil(1 << 20))]
+    NoSpace(u64),
+    #[error(transparent)]
+    Open(#[from] OpenError),
+    #[error("cannot rewrite the store: {0}")]
+    Failed(#[from] Error),
+}
+
+/// The copy of a running rewrite, or why the flusher gave it up.
+pub(super) type DraftSlot = Option<Result<Draft, Error>>;
+
+#[derive(Debug)]
+pub(super) struct Draft {
+    database: Database,
+    /// The last key that is copied.
+    copied_to: Bytes,
+}
+
+impl Draft {
+    /// Called by the flusher when the database has the lap, and before the writer can reuse its half.
+    pub(super) fn follow(&self, shared: &Shared, lap: &FrozenLap) -> Result<(), Error> {
+        if shared.laps_to_wipe.load(Ordering::SeqCst) > 0 {
+            lap.half.wipe()?;
+            shared.laps_to_wipe.fetch_sub(1, Ordering::SeqCst);
+        }
+        let copied = lap.changes.range::<Bytes, _>(..=&self.copied_to);
+        flusher::write(
+            &self.database,
+            &copied.map(|(key, row)| (key.clone(), row.clone())).collect(),
+            lap.lap,
+        )
+    }
+
+    /// Copies the next rows, and returns whether they were the last.
+    fn copy_next(&mut self, source: &Database, progress: &mut dyn FnMut(u64, u64)) -> Result<bool, Error> {
+        let rows = reader::view(source)?;
+        let mut rest = rows.range((Bound::Excluded(&self.copied_to[..]), Bound::Unbounded))?;
+        let transaction = self.database.begin_write()?;
+        let mut target = transaction.open_table(ROWS)?;
+        let mut end = target.upper_bound_mut(Bound::<&[u8]>::Unbounded)?;
+        let mut bytes = 0;
+        while bytes < STEP_BYTES
+            && let Some((key, value)) = rest.next().transpose()?
+        {
+            end.insert_before(key.value(), value.value())?;
+            bytes += key.value().len() + value.value().len();
+            self.copied_to = Bytes::copy_from_slice(key.value());
+        }
+        end.close()?;
+        progress(target.len()?, rows.len()?);
+        drop(target);
+        database::checkpoint(transaction, database::applied(source)?)?;
+        Ok(bytes < STEP_BYTES)
+    }
+}
+
+impl Embedded {
+    /// Blocks until no file holds a row that was deleted or replaced before the call.
+    ///
+    /// # Errors
+    /// A second database would not fit beside the reserve, a file operation failed, or the store has closed.
+    pub fn rewrite(&self) -> Result<(), RewriteError> {
+        let _alone = self.shared.rewriting.lock();
+        let place = &self.shared.place;
+        let free = place.free_bytes().map_err(Error::from)?;
+        // A store that is already in its reserve must still be able to erase.
+        let usable = free - self.shared.options.reserve_bytes.min(free / 2);
+        match place.database_bytes().map_err(Error::from)?.saturating_sub(usable) {
+            0 => self.replace_files(&mut |_, _| ()),
+            missing => Err(RewriteError::NoSpace(missing)),
+        }
+    }
+
+    /// `progress` receives the number of rows copied so far and the total.
+    pub(super) fn replace_files(&self, progress: &mut dyn FnMut(u64, u64)) -> Result<(), RewriteError> {
+        let shared = &self.shared;
+        // A failed sync ends only the rewrite, until the draft is the database.
+        let armed = Arc::new(OnceLock::<FatalHandler>::new());
+        let result = self.begin_draft(armed.clone()).and_then(|()| Ok(self.fill_draft(&armed, progress)?));
+        if result.is_err() {
+            let mut draft = shared.draft.lock();
+            *draft = None;
+            shared.laps_to_wipe.store(0, Ordering::SeqCst);
+            drop(draft);
+            // If this fails too, the next start removes the file.
+            let _ = shared.place.remove_draft();
+        }
+        result
+    }
+
+    fn begin_draft(&self, armed: Arc<OnceLock<FatalHandler>>) -> Result<(), RewriteError> {
+        let shared = &self.shared;
+        let mut draft = shared.draft.lock();
+        let die: FatalHandler = Arc::new(move |message| armed.get().into_iter().for_each(|die| die(message)));
+        let file = FailStopBackend { inner: shared.place.create_draft().map_err(Error::from)?, die };
+        let database = database::open(file, &shared.place.name(), shared.options.cache_bytes)?;
+        *draft = Some(Ok(Draft { database, copied_to: Bytes::new() }));
+        // Two successive laps cover the whole log, and include every write so far.
+        shared.laps_to_wipe.store(2, Ordering::SeqCst);
+        Ok(())
+    }
+
+    fn fill_draft(
+        &self,
+        armed: &OnceLock<FatalHandler>,
+        progress: &mut dyn FnMut(u64, u64),
+    ) -> Result<(), Error> {
+        let shared = &self.shared;
+        while !*shared.closing.0.lock() {
+            let mut slot = shared.draft.lock();
+            let mut draft = slot.take().unwrap_or(Err(Error::DatabaseClosed))?;
+            if shared.laps_to_wipe.load(Ordering::SeqCst) > 0 {
+                *slot = Some(Ok(draft));
+                drop(slot);
+                drop(self.write(Batch { mutations: Vec::new() }));
+                shared.wait_for_close(WAKE_EVERY);
+                continue;
+            }
+            if !draft.copy_next(shared.database.read().as_ref().ok_or(Error::DatabaseClosed)?, progress)? {
+                *slot = Some(Ok(draft));
+                continue;
+            }
+            let die = armed.get_or_init(|| shared.options.die.clone());
+            // After a failure, it is unknown which database a restart would open.
+            let installed = shared.place.install_draft();
+            installed.inspect_err(|error| die(&format!("cannot replace the database: {error}")))?;
+            let old = shared.database.write().replace(draft.database);
+            // Freeing a large file takes time, for which the flusher must not wait.
+            drop(slot);
+            drop(old);
+            return Ok(());
+        }
+        Err(Error::DatabaseClosed)
+    }
+}

@@ -1,0 +1,229 @@
+//! The writer thread. It takes the queued writes, syncs their changes to the log, makes them visible to
+//! readers, and then acknowledges them. Only the flusher writes to the database.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use holdfast_base::limits;
+use redb::Error;
+
+use super::apply::{Budget, View};
+use super::file::space::Space;
+use super::file::wal::{Fit, Wal};
+use super::group::{Group, Job, Progress};
+use super::memory::{Changes, FrozenLap};
+use super::queue::{Taken, Weight};
+use super::{Shared, now, pace};
+use crate::rows::{FenceKey, Mutation, Table, WriteRejection, fences};
+
+const MOST: Weight = Weight { ops: limits::STORE_COMMIT_OPS, bytes: limits::STORE_COMMIT_BYTES };
+
+/// The state of the writer thread.
+#[derive(Debug)]
+pub(super) struct Writer {
+    shared: Arc<Shared>,
+    group: Group,
+    progress: Progress,
+    space: Space,
+    wal: Wal,
+    /// The number of writes that the next commit waits for.
+    wanted: usize,
+}
+
+/// Whether the writer continues.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    Next,
+    Stop,
+}
+
+/// The store failed permanently, or was closed during an outage.
+struct Ended;
+
+impl Writer {
+    pub(super) fn new(shared: Arc<Shared>, wal: Wal) -> Self {
+        let space = Space::new(shared.options.reserve_bytes);
+        Self { shared, group: Group::default(), progress: Progress::default(), space, wal, wanted: 0 }
+    }
+
+    /// Runs until the queue is closed and empty, or the store has failed permanently.
+    pub(super) fn run(mut self) {
+        while self.step() == Step::Next {
+            if self.wanted > 1 && self.group.deletions.is_empty() {
+                self.shared.writes.gather(std::mem::take(&mut self.wanted), pace::GATHER_WITHIN);
+            }
+        }
+        // Later writes must fail immediately instead of waiting forever.
+        self.shared.writes.close();
+        self.group.fail("the store has shut down");
+        for job in self.shared.writes.extract(|_| true) {
+            job.reject(WriteRejection::Closing);
+        }
+    }
+
+    /// Commits and acknowledges one group.
+    pub(super) fn step(&mut self) -> Step {
+        let taken = self.shared.writes.take(MOST, self.max_wait());
+        let closed = matches!(taken, Taken::Closed);
+        if let Taken::Some(jobs) = taken {
+            self.group.jobs = jobs;
+        }
+        self.refresh_space();
+        if self.group.is_empty() {
+            return if closed { Step::Stop } else { Step::Next };
+        }
+        let began = now();
+        match self.store() {
+            Ok(()) => {
+                self.answer(began);
+                Step::Next
+            }
+            Err(Ended) => {
+                self.group.fail("the store has shut down");
+                Step::Stop
+            }
+        }
+    }
+
+    /// How long to wait for jobs. The writer does not wait while deletions are unfinished. While the store is
+    /// full, the writer wakes periodically to recheck free space.
+    fn max_wait(&self) -> Option<Duration> {
+        if !self.group.deletions.is_empty() {
+            Some(Duration::ZERO)
+        } else if self.shared.stats.full.load(Ordering::Relaxed) {
+            Some(Duration::from_millis(limits::STORE_SPACE_CHECK_MS))
+        } else {
+            None
+        }
+    }
+
+    fn refresh_space(&mut self) {
+        self.space.refresh(&*self.shared.place, &self.shared.stats, now());
+        self.shared.stats.queue_depth.store(self.shared.writes.depth() as u64, Ordering::Relaxed);
+    }
+
+    /// Makes the group's changes durable and only then visible, so that a power failure cannot undo what a
+    /// reader saw.
+    fn store(&mut self) -> Result<(), Ended> {
+        if self.shared.laps_to_wipe.load(Ordering::SeqCst) > 0 && self.shared.handover.is_flushed() {
+            self.rotate_lap()?;
+        }
+        let changes = self.decide()?;
+        if changes.is_empty() {
+            return Ok(());
+        }
+        match self.wal.fits(&changes) {
+            Fit::Here => {}
+            Fit::NextLap => self.rotate_lap()?,
+            Fit::Never => return self.store_without_log(changes),
+        }
+        self.append(&changes)?;
+        self.shared.layers.write().active.extend(changes);
+        Ok(())
+    }
+
+    fn decide(&mut self) -> Result<Changes, Ended> {
+        let shared = self.shared.clone();
+        let mut outage = None;
+        loop {
+            let error = match self.try_to_decide() {
+                Ok(changes) => return Ok(changes),
+                Err(error) => error,
+            };
+            if !shared.is_transient(&error) {
+                return Err(Ended);
+            }
+            shared.request_reopen();
+            outage.get_or_insert_with(|| shared.outage(&error));
+            self.pause()?;
+        }
+    }
+
+    fn try_to_decide(&mut self) -> Result<Changes, Error> {
+        // The order of locks is the same everywhere: database, then layers.
+        let database = self.shared.database.read();
+        let layers = self.shared.layers.read();
+        let mut view = View::new(&layers, database.as_ref());
+        self.group.apply(&mut view, Budget(limits::STORE_DELETE_ROWS_PER_COMMIT), &mut self.progress)?;
+        Ok(view.own)
+    }
+
+    /// Appends to the log, retrying with the same bytes. Unlike a failed sync, a failed write is recoverable.
+    fn append(&mut self, changes: &Changes) -> Result<(), Ended> {
+        let shared = self.shared.clone();
+        let mut outage = None;
+        while let Err(error) = self.wal.append(changes) {
+            outage.get_or_insert_with(|| shared.outage(&error));
+            self.pause()?;
+        }
+        Ok(())
+    }
+
+    /// Waits for the previous flush, hands the current *lap* (one pass over half of the log) to the flusher,
+    /// and starts the next.
+    fn rotate_lap(&mut self) -> Result<(), Ended> {
+        self.wait_for_flusher()?;
+        let mut layers = self.shared.layers.write();
+        let frozen = self.freeze(std::mem::take(&mut layers.active));
+        layers.flushing = Some(frozen.clone());
+        drop(layers);
+        self.shared.handover.put(frozen);
+        self.wal.begin_lap();
+        Ok(())
+    }
+
+    /// Commits changes that are too large for the log directly to the database. They use up a lap number, but
+    /// nothing is written to the log for that lap.
+    fn store_without_log(&mut self, changes: Changes) -> Result<(), Ended> {
+        self.rotate_lap()?;
+        self.wait_for_flusher()?;
+        self.shared.handover.put(self.freeze(changes));
+        self.wal.begin_lap();
+        self.wait_for_flusher()
+    }
+
+    fn freeze(&self, changes: Changes) -> Arc<FrozenLap> {
+        Arc::new(FrozenLap { changes, lap: self.wal.lap(), half: self.wal.half() })
+    }
+
+    fn wait_for_flusher(&self) -> Result<(), Ended> {
+        #[cfg(test)]
+        if self.shared.options.by_hand && !self.shared.handover.is_flushed() {
+            super::flusher::step_or_close(&self.shared);
+        }
+        if self.shared.handover.wait_until_flushed() { Ok(()) } else { Err(Ended) }
+    }
+
+    fn pause(&self) -> Result<(), Ended> {
+        let closing = self.shared.wait_for_close(Duration::from_millis(limits::STORE_RETRY_MS));
+        if closing { Err(Ended) } else { Ok(()) }
+    }
+
+    fn answer(&mut self, began: Instant) {
+        let weight = self.group.weight();
+        self.shared.stats.committed(weight.ops as u64, weight.bytes as u64, now() - began);
+        self.note_fences();
+        self.wanted = pace::wanted(self.group.jobs.len(), self.shared.writes.count());
+        self.group.complete(&mut self.progress);
+    }
+
+    /// Updates the in-memory fences before the write is acknowledged, because fence checks read only those.
+    fn note_fences(&self) {
+        for job in &self.group.jobs {
+            let Job::Write { batch, .. } = job else { continue };
+            for fence in batch.mutations.iter().filter_map(fence) {
+                self.shared.fences.write().insert(fence);
+            }
+        }
+    }
+}
+
+fn fence(change: &Mutation) -> Option<FenceKey> {
+    match change {
+        Mutation::Put { table: Table::Fences, partition, clustering, .. } => {
+            fences::parse(partition, clustering)
+        }
+        _ => None,
+    }
+}
