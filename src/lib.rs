@@ -18,5 +18,4 @@
 //! | Three sites | `backend/cluster/sites.rs` |
 //! | Edges | `backend/edge_process/` |
 
-pub mod cassandra;
 pub mod node;

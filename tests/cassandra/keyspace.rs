@@ -1,8 +1,8 @@
 //! Shared keyspaces for the tests. Creating tables takes seconds, so all runs with the same schema reuse a
 //! keyspace, each with its own keys.
 
-use holdfast::cassandra::connect;
-use holdfast::cassandra::options::Options;
+use holdfast_cassandra::connect;
+use holdfast_cassandra::options::Options;
 
 const SCHEMA: &str = include_str!("../../cql/schema.cql");
 

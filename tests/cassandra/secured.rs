@@ -4,9 +4,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast::cassandra::connect::{self, ConnectError};
-use holdfast::cassandra::options::{Credentials, Options, Tls};
-use holdfast::cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::connect::{self, ConnectError};
+use holdfast_cassandra::options::{Credentials, Options, Tls};
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::contract::{put, whole};
 use holdfast_store::rows::{Batch, FenceKey, FenceState, Rows as _, Table, WriteRejection};

@@ -28,7 +28,7 @@ const NARROW: [(&str, &str); 8] = [
     // The stores and the protocol's rules know nothing of conversations.
     ("crates/store/src/rows/", "store types limits"),
     ("crates/store/src/journal/", "store types limits"),
-    ("src/cassandra/", "cassandra store types limits runtime"),
+    ("crates/cassandra/src/", "cassandra store types limits runtime"),
 ];
 
 /// The order of the file's crate, and its top-level module.
@@ -151,7 +151,7 @@ fn an_upward_import_is_found() {
         ("crates/store/src/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
         ("crates/store/src/rows/a.rs", "use holdfast_domain::session::Event;\n"),
         ("crates/store/src/rows/a.rs", "use holdfast_domain as chat;\n"),
-        ("src/cassandra/a.rs", "use holdfast_base::{masking, types};\n"),
+        ("crates/cassandra/src/a.rs", "use holdfast_base::{masking, types};\n"),
         ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
         ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
         ("crates/api/src/policy/a.rs", "use crate::routes::staff::X;\n"),

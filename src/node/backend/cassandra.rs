@@ -6,6 +6,11 @@ use std::time::Duration;
 
 use anyhow::bail;
 use holdfast_base::limits;
+use holdfast_cassandra::options::{Credentials, Options, Tls};
+use holdfast_cassandra::preflight::checks::QUORUM;
+use holdfast_cassandra::preflight::racks::Placement;
+use holdfast_cassandra::preflight::{self, ClusterConfig, Facts, Severity};
+use holdfast_cassandra::{Cassandra, Check, schema};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
@@ -20,11 +25,6 @@ use super::super::lifecycle::Lifecycle;
 use super::super::ops::drill::store::FaultyStore;
 use super::watch::{self, LastFindings};
 use super::{Running, cluster, figures, restore};
-use crate::cassandra::options::{Credentials, Options, Tls};
-use crate::cassandra::preflight::checks::QUORUM;
-use crate::cassandra::preflight::racks::Placement;
-use crate::cassandra::preflight::{self, ClusterConfig, Facts, Severity};
-use crate::cassandra::{Cassandra, Check, schema};
 
 /// The limit on write requests in flight when the cluster spans sites. It is higher because each request
 /// spends most of its time on the network.

@@ -4,10 +4,9 @@ use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
+use holdfast_cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::rows::embedded::Stats;
-
-use crate::cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
 
 fn signed(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
@@ -99,9 +98,8 @@ fn requests(kind: &'static str, requests: &Requests) {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_cassandra::stats::LATENCY_BUCKETS_MICROS;
     use holdfast_metrics::table::SECONDS;
-
-    use crate::cassandra::stats::LATENCY_BUCKETS_MICROS;
 
     #[test]
     fn store_latency_buckets_match_metric_buckets() {

@@ -5,15 +5,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_cassandra::Cassandra;
+use holdfast_cassandra::preflight::racks::Placement;
+use holdfast_cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst};
 use holdfast_encryption::rows::{Encrypted, RowCipher};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation::{self, Change};
 use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
-
-use crate::cassandra::Cassandra;
-use crate::cassandra::preflight::racks::Placement;
-use crate::cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst};
 
 /// How often the checks are repeated.
 const INTERVAL: Duration = Duration::from_secs(3_600);

@@ -7,6 +7,13 @@ use std::time::Duration;
 
 use anyhow::{bail, ensure};
 use clap::{Args, Subcommand};
+use holdfast_cassandra::preflight::{self, Severity};
+use holdfast_cassandra::schema::keyspace;
+use holdfast_cassandra::schema::notes::{State, StepsTable};
+use holdfast_cassandra::schema::runner::{MigrationConfig, Progress, Runner};
+use holdfast_cassandra::schema::status::status_of;
+use holdfast_cassandra::schema::steps::STEPS;
+use holdfast_cassandra::{Cassandra, connect, unchecked};
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::generation::{self, Change};
 use holdfast_shard_api::config::upgrade::Upgrade;
@@ -19,17 +26,10 @@ use super::super::encryption::{self, KeyError, OpenStore};
 use super::super::exit::Exit;
 use super::UsageError;
 use super::remote::block_on;
-use crate::cassandra::preflight::{self, Severity};
-use crate::cassandra::schema::keyspace;
-use crate::cassandra::schema::notes::{State, StepsTable};
-use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
-use crate::cassandra::schema::status::status_of;
-use crate::cassandra::schema::steps::STEPS;
-use crate::cassandra::{Cassandra, connect, unchecked};
 
 const UPGRADE_CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 
-pub use crate::cassandra::schema::Replication;
+pub use holdfast_cassandra::schema::Replication;
 
 /// Subcommands of `schema`.
 #[derive(Debug, Subcommand)]

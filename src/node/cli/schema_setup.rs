@@ -5,13 +5,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_cassandra::connect;
+use holdfast_cassandra::options::{Credentials, Options};
 use holdfast_runtime::SystemRuntime;
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 
 use super::UsageError;
-use crate::cassandra::connect;
-use crate::cassandra::options::{Credentials, Options};
 
 /// The name and the password of Cassandra's default superuser.
 const SUPERUSER: &str = "cassandra";

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::limits;
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_store::rows::contract::whole;
 use holdfast_store::rows::{Batch, Mutation, Row, Rows, Table, WriteError};

@@ -4,9 +4,9 @@
 use std::path::Path;
 use std::time::Duration;
 
-use holdfast::cassandra::connect;
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::schema::runner::{MigrationConfig, Runner};
+use holdfast_cassandra::connect;
+use holdfast_cassandra::options::Options;
+use holdfast_cassandra::schema::runner::{MigrationConfig, Runner};
 use holdfast_runtime::SystemRuntime;
 use holdfast_tools::corpus;
 use holdfast_tools::load::{self, Content, Credential, Pace, Transport};

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::limits;
+use holdfast_cassandra::options::Options;
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::contract::{put, whole};
 use holdfast_store::rows::{Batch, FenceKey, Rows, Table, WriteError, WriteRejection};

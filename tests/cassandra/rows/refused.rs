@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
-use holdfast::cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::contract::{put, whole};
 use holdfast_store::rows::{Batch, Rows, Slice, Table};

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast::cassandra::preflight::checks::CODES;
-use holdfast::cassandra::preflight::{self, ClusterConfig, Facts, Finding, Severity};
-use holdfast::cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::preflight::checks::CODES;
+use holdfast_cassandra::preflight::{self, ClusterConfig, Facts, Finding, Severity};
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_shard::generation::{self, Change, GenerationError};
 
 use super::fresh::Fresh;

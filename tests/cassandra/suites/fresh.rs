@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use holdfast::cassandra::connect;
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
-use holdfast::cassandra::schema::{Replication, SchemaError};
+use holdfast_cassandra::connect;
+use holdfast_cassandra::options::Options;
+use holdfast_cassandra::schema::runner::{MigrationConfig, Progress, Runner};
+use holdfast_cassandra::schema::{Replication, SchemaError};
 use holdfast_runtime::{Runtime, SystemRuntime};
 use scylla::client::session::Session;
 

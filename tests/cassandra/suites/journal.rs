@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use holdfast::cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::contract::{self, Fixture};
 use holdfast_store::rows::Rows;

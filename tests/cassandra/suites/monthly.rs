@@ -1,8 +1,8 @@
 //! The buckets of busy record lists, on the Cassandra adapter.
 
 use bytes::Bytes;
-use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::journal::record::{index, index_key, index_partition};
 use holdfast_store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};

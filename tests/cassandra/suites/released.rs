@@ -16,7 +16,7 @@ use std::fmt::Write as _;
 use std::future::ready;
 use std::path::{Path, PathBuf};
 
-use holdfast::cassandra::statements::columns;
+use holdfast_cassandra::statements::columns;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::VersionRow;
 use holdfast_store::rows::Table;

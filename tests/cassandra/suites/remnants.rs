@@ -1,7 +1,7 @@
 //! Tests that `holdfast store verify --repair` deletes erased rows that reappear. One server is down during
 //! the erasures, and returns after the others have purged their tombstones.
 
-use holdfast::cassandra::schema::runner::MigrationConfig;
+use holdfast_cassandra::schema::runner::MigrationConfig;
 use scylla::statement::{Consistency, Statement};
 
 use super::backup::story;

@@ -7,7 +7,7 @@ use std::future::ready;
 use std::path::Path;
 
 use futures_util::TryStreamExt as _;
-use holdfast::cassandra::statements::columns;
+use holdfast_cassandra::statements::columns;
 use holdfast_store::rows::Table;
 
 use super::backup::story::{closed_chat, erase, get, hold};

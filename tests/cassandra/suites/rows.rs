@@ -1,6 +1,6 @@
 //! The rows suite on the Cassandra adapter.
 
-use holdfast::cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{Encrypted, RowCipher};
 use holdfast_runtime::SystemRuntime;

@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use holdfast::cassandra::connect;
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::schema::notes::{Lease, StepsTable};
-use holdfast::cassandra::schema::runner::Progress;
-use holdfast::cassandra::schema::steps::{STEPS, WHOLE, named, statements};
-use holdfast::cassandra::schema::{self, SchemaError, SchemaStatus};
+use holdfast_cassandra::connect;
+use holdfast_cassandra::options::Options;
+use holdfast_cassandra::schema::notes::{Lease, StepsTable};
+use holdfast_cassandra::schema::runner::Progress;
+use holdfast_cassandra::schema::steps::{STEPS, WHOLE, named, statements};
+use holdfast_cassandra::schema::{self, SchemaError, SchemaStatus};
 use uuid::Uuid;
 
 use super::fresh::Fresh;

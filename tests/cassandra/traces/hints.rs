@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use holdfast::cassandra::connect;
-use holdfast::cassandra::options::Options;
+use holdfast_cassandra::connect;
+use holdfast_cassandra::options::Options;
 use scylla::client::session::Session;
 
 use crate::servers::Servers;

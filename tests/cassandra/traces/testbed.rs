@@ -9,9 +9,9 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::{self, Cassandra};
 use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_cassandra::Cassandra;
+use holdfast_cassandra::options::Options;
 use holdfast_runtime::{SystemRuntime, oneshot};
 use holdfast_store::journal::lists::{self, ListPosition};
 use holdfast_store::reading;
@@ -65,7 +65,7 @@ impl Testbed {
             weak.always(On::ours(), Action::Weaken);
             let open = |proxy: &Proxy| {
                 let alone = Options { contact_points: vec![proxy.address().to_string()], ..options.clone() };
-                Cassandra::open(SystemRuntime::start(), alone, cassandra::unchecked())
+                Cassandra::open(SystemRuntime::start(), alone, holdfast_cassandra::unchecked())
             };
             let by_quorum = open(&strong);
             let by_one = open(&weak);

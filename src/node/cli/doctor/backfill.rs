@@ -1,12 +1,12 @@
 //! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
 
+use holdfast_cassandra::preflight::Finding;
+use holdfast_cassandra::preflight::gather::RowReader;
 use holdfast_metrics::table::BACKFILL_REACHED;
 use holdfast_store::contacts::{Backfill, keys, rows};
 use holdfast_store::rows::Table;
 
 use super::machine::PAGE;
-use crate::cassandra::preflight::Finding;
-use crate::cassandra::preflight::gather::RowReader;
 
 /// Reads the stored progress.
 pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Option<Finding> {

@@ -4,12 +4,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
+use holdfast_cassandra::preflight::Finding;
+use holdfast_cassandra::preflight::gather::RowReader;
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::Table;
 use holdfast_store::status::{self, StoreStatus};
 
-use crate::cassandra::preflight::Finding;
-use crate::cassandra::preflight::gather::RowReader;
 use crate::node::backend::restore::{check_writable, existing_location};
 use crate::node::config::{ExportAt, Settings};
 

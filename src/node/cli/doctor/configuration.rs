@@ -1,10 +1,9 @@
 //! The size of the stored configuration, which Cassandra must accept as one mutation.
 
+use holdfast_cassandra::preflight::gather::RowReader;
 use holdfast_config::center::version::VersionRow;
 use holdfast_shard_api::config::versions::{KIND, text_partition};
 use holdfast_store::rows::Table;
-
-use crate::cassandra::preflight::gather::RowReader;
 
 /// The bytes of the newest version; `None` if there is none or it cannot be read.
 pub(super) async fn size(reader: RowReader<'_>) -> Option<usize> {

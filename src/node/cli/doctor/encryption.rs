@@ -1,5 +1,7 @@
 //! Whether the configured key opens the store, and whether it has a spare.
 
+use holdfast_cassandra::preflight::Finding;
+use holdfast_cassandra::preflight::gather::RowReader;
 use holdfast_encryption::keys::{Key, ROW_KEY};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_metrics::table::ENCRYPTION_KEYS;
@@ -9,8 +11,6 @@ use holdfast_store::rows::embedded::{self, Options};
 use scylla::statement::Consistency;
 
 use super::machine;
-use crate::cassandra::preflight::Finding;
-use crate::cassandra::preflight::gather::RowReader;
 use crate::node::config::Settings;
 use crate::node::encryption::{KeyError, KeySource, Keys, key_row_file, open, unlock};
 

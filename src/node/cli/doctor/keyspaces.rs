@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_cassandra::preflight::{Facts, Finding};
 use scylla::client::session::Session;
-
-use crate::cassandra::preflight::{Facts, Finding};
 
 /// Each keyspace's column `replication`, by name.
 type Keyspaces = BTreeMap<String, BTreeMap<String, String>>;
@@ -64,8 +63,9 @@ fn others(keyspaces: &Keyspaces, own: &str) -> Finding {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_cassandra::preflight::Severity::{Ok, Warn};
+
     use super::*;
-    use crate::cassandra::preflight::Severity::{Ok, Warn};
 
     #[test]
     fn logins_must_survive_the_loss_of_a_server() {

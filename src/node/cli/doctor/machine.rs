@@ -4,10 +4,11 @@
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
+use holdfast_cassandra::preflight::{Finding, Severity};
+
 use super::super::super::addresses::{self, Addresses};
 use super::super::super::config::{ByteSize, FilesAt, Settings, StoreKind};
 use super::super::super::listeners::{MutualTls, OpenFileLimit, Tls, open};
-use crate::cassandra::preflight::{Finding, Severity};
 
 /// The code of every check, in the order in which the findings are reported. Each code is a heading in the
 /// runbook.

@@ -17,6 +17,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
+use holdfast_cassandra::connect;
+use holdfast_cassandra::preflight::gather::RowReader;
+use holdfast_cassandra::preflight::{self, Finding, Severity, worst};
 use holdfast_runtime::SystemRuntime;
 use serde_json::json;
 
@@ -26,9 +29,6 @@ use super::super::exit::Exit;
 use super::UsageError;
 use super::remote::block_on;
 use super::schema::At;
-use crate::cassandra::connect;
-use crate::cassandra::preflight::gather::RowReader;
-use crate::cassandra::preflight::{self, Finding, Severity, worst};
 
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
 

@@ -1,8 +1,7 @@
 //! Checks the placement of the voters and the round-trip times, from the running node's metrics.
 
+use holdfast_cassandra::preflight::Finding;
 use holdfast_metrics::table::{ROUND_TRIP_LIMIT, ZONE_ROUND_TRIP, ZONE_VOTERS};
-
-use crate::cassandra::preflight::Finding;
 
 const PAGE: &str = "docs/runbook/sites.md";
 

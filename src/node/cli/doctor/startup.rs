@@ -3,13 +3,13 @@
 
 use std::time::Duration;
 
+use holdfast_cassandra::preflight::Finding;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_store::rows::Rows;
 use holdfast_store::rows::embedded::ReadOnlyStore;
 
 use super::backups;
-use crate::cassandra::preflight::Finding;
 use crate::node::backend::restore::existing_location;
 use crate::node::backend::{unprepared, upgrade};
 use crate::node::cli::schema::store;

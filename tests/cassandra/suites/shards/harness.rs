@@ -8,9 +8,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_cassandra::options::Options;
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_config::center::StaffRole;
 use holdfast_domain::session::event::{Actor, EventKind, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};

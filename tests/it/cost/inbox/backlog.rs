@@ -4,9 +4,9 @@
 use std::time::Duration;
 
 use futures_util::{StreamExt as _, stream};
-use holdfast::cassandra::options::Options;
-use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
+use holdfast_cassandra::options::Options;
+use holdfast_cassandra::{Cassandra, unchecked};
 use holdfast_domain::session::{Excerpt, Head, Inbox, Mark, ParkStage, Parking, Preview, RecordState};
 use holdfast_domain::stored::encode_head;
 use holdfast_runtime::SystemRuntime;

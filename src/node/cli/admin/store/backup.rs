@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use clap::Subcommand;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_cassandra::connect;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::restore::{Reconciler, journal_of};
 use holdfast_store::rows::Table;
@@ -14,7 +15,6 @@ use scylla::statement::{Consistency, Statement};
 use serde_json::{Value, json};
 
 use super::{ROUTE, print_status};
-use crate::cassandra::connect;
 use crate::node::backend::cassandra::options;
 use crate::node::cli::Remote;
 use crate::node::cli::remote::Node;

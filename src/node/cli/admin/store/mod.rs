@@ -12,11 +12,11 @@ use std::path::PathBuf;
 
 use anyhow::ensure;
 use clap::{Args, Subcommand};
+use holdfast_cassandra::{connect, schema};
 use holdfast_store::rows::embedded::{self, CompactError, Compacted, Options};
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
-use crate::cassandra::{connect, schema};
 use crate::node::backend::cassandra::options;
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::schema::store;

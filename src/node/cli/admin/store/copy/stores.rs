@@ -5,6 +5,8 @@ use std::sync::Arc;
 use anyhow::{Context as _, ensure};
 use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
+use holdfast_cassandra::statements::columns;
+use holdfast_cassandra::{Cassandra, connect, schema, unchecked};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
@@ -13,8 +15,6 @@ use scylla::client::session::Session;
 use scylla::statement::Consistency;
 
 use super::super::backup::{RANGES, token_ranges};
-use crate::cassandra::statements::columns;
-use crate::cassandra::{Cassandra, connect, schema, unchecked};
 use crate::node::backend::cassandra::options;
 use crate::node::config::{Settings, StoreKind};
 

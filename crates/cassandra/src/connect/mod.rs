@@ -1,0 +1,171 @@
+//! Creates a driver session from [`Options`], in a single attempt. [`reconnect`] retries.
+
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_base::limits;
+use scylla::client::execution_profile::ExecutionProfile;
+use scylla::client::session::Session;
+use scylla::client::session_builder::SessionBuilder;
+use scylla::client::{Compression, PoolSize};
+use scylla::errors::NewSessionError;
+use scylla::policies::load_balancing::{DefaultPolicy, LoadBalancingPolicy};
+use scylla::statement::{Consistency, SerialConsistency};
+use secrecy::ExposeSecret;
+
+use crate::options::Options;
+use crate::stats::Stats;
+
+pub(super) mod circuit;
+pub(super) mod fault;
+pub mod listener;
+pub mod policy;
+pub(super) mod reconnect;
+pub(super) mod tls;
+
+/// Why a session could not be created.
+#[derive(Debug, thiserror::Error)]
+pub enum ConnectError {
+    /// The options are invalid.
+    #[error("{0}")]
+    Options(String),
+    /// A TLS file is unreadable or invalid.
+    #[error("{name}: {detail}")]
+    Tls {
+        /// The file.
+        name: String,
+        /// What is wrong with it.
+        detail: String,
+    },
+    /// No server responded, or the cluster rejected the connection.
+    #[error("cannot connect to Cassandra at {points}: {source}")]
+    Driver {
+        /// The contact points.
+        points: String,
+        /// The driver's error.
+        source: Box<NewSessionError>,
+    },
+    /// The configured datacenter has no server.
+    #[error("no Cassandra server is in datacenter `{wanted}`; the cluster has {found:?}")]
+    Datacenter {
+        /// The configured datacenter.
+        wanted: String,
+        /// The cluster's datacenters.
+        found: Vec<String>,
+    },
+    /// The schema does not match this release.
+    #[error("{0}")]
+    Schema(String),
+    /// The session is open, but no quorum responds.
+    #[error("connected, but no quorum responds: {0}")]
+    Silent(String),
+}
+
+/// The keepalive timeout of maintenance sessions. It leaves time to retry the request at another server.
+const UPKEEP_SILENCE: Duration = Duration::from_secs(10);
+
+/// Opens a session for maintenance, such as schema changes, with a long timeout and no speculative execution.
+///
+/// # Errors
+/// If the options are invalid, or no server responds.
+pub async fn upkeep(options: &Options) -> Result<Session, ConnectError> {
+    let options = Options {
+        request_timeout: Duration::from_millis(limits::CASSANDRA_UPKEEP_MS),
+        connections_per_node: 1,
+        ..options.clone()
+    };
+    let stats = Arc::new(Stats::default());
+    let profile = profile(&options, &stats).speculative_execution_policy(None).build();
+    // Use a long keepalive timeout to tolerate GC pauses, because there may be no other server to fail over
+    // to.
+    session(&options, profile, UPKEEP_SILENCE).await
+}
+
+/// Opens the store's session, which records statistics.
+pub(super) async fn working(options: &Options, stats: &Arc<Stats>) -> Result<Session, ConnectError> {
+    let silence = Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS);
+    session(options, profile(options, stats).build(), silence).await
+}
+
+/// A connection is closed when a keepalive request gets no response within `silence`.
+async fn session(
+    options: &Options,
+    profile: ExecutionProfile,
+    silence: Duration,
+) -> Result<Session, ConnectError> {
+    if !options.keyspace_is_plain() {
+        let name = &options.keyspace;
+        return Err(ConnectError::Options(format!(
+            "invalid keyspace name `{name}`: use at most 48 lowercase letters, digits and _, starting with \
+             a letter"
+        )));
+    }
+    let session = builder(options, profile)?.keepalive_timeout(silence).build().await;
+    let session = session.map_err(|source| ConnectError::Driver {
+        points: options.contact_points.join(", "),
+        source: Box::new(source),
+    })?;
+    has_datacenter(&session, &options.datacenter)?;
+    Ok(session)
+}
+
+fn builder(options: &Options, profile: ExecutionProfile) -> Result<SessionBuilder, ConnectError> {
+    let connections = NonZeroUsize::new(options.connections_per_node).unwrap_or(NonZeroUsize::MIN);
+    let mut builder = SessionBuilder::new()
+        .known_nodes(&options.contact_points)
+        .pool_size(PoolSize::PerHost(connections))
+        .disallow_shard_aware_port(true)
+        .connection_timeout(Duration::from_millis(limits::CASSANDRA_CONNECT_MS))
+        .keepalive_interval(Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS))
+        .compression(options.compress.then_some(Compression::Lz4))
+        .keyspaces_to_fetch([&options.keyspace])
+        .fetch_full_schema_metadata(false)
+        .default_execution_profile_handle(profile.into_handle());
+    if let Some(credentials) = &options.credentials {
+        builder = builder.user(&credentials.user, credentials.password.expose_secret());
+    }
+    if let Some(tls) = &options.tls {
+        builder = builder.tls_context(Some(tls::config(tls)?));
+    }
+    Ok(builder)
+}
+
+/// The settings of every request. All use a quorum of the local datacenter.
+fn profile(
+    options: &Options,
+    stats: &Arc<Stats>,
+) -> scylla::client::execution_profile::ExecutionProfileBuilder {
+    let speculation = policy::Speculation::new(options.speculate_after, stats.clone());
+    ExecutionProfile::builder()
+        .consistency(Consistency::LocalQuorum)
+        .serial_consistency(Some(SerialConsistency::LocalSerial))
+        .request_timeout(Some(options.request_timeout))
+        .retry_policy(Arc::new(policy::Retry::new(stats.clone())))
+        .speculative_execution_policy(Some(Arc::new(speculation)))
+        .load_balancing_policy(balancing(options, true))
+}
+
+/// Prefers the replicas in the configured rack, then the other replicas, then the rest of the datacenter.
+/// Compare-and-set does not shuffle the replicas, which reduces Paxos contention.
+pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalancingPolicy> {
+    let (builder, datacenter) = (DefaultPolicy::builder(), options.datacenter.clone());
+    let builder = match options.rack.clone() {
+        Some(rack) => builder.prefer_datacenter_and_rack(datacenter, rack),
+        None => builder.prefer_datacenter(datacenter),
+    };
+    builder.token_aware(true).permit_dc_failover(false).enable_shuffling_replicas(shuffle).build()
+}
+
+/// Checks that the datacenter has a server. Otherwise the driver could not route any request.
+fn has_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
+    let state = session.get_cluster_state();
+    let mut found: Vec<String> =
+        state.get_nodes_info().iter().filter_map(|node| node.datacenter.clone()).collect();
+    found.sort();
+    found.dedup();
+    if found.iter().any(|name| name == wanted) {
+        return Ok(());
+    }
+    Err(ConnectError::Datacenter { wanted: wanted.to_owned(), found })
+}

@@ -1,0 +1,100 @@
+//! The background task that maintains the session. It connects with backoff, probes the cluster while there
+//! is no traffic, and replaces a session that stays unresponsive.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering::{Acquire, Relaxed};
+use std::time::Duration;
+
+use holdfast_base::limits;
+use holdfast_store::rows::FenceKey;
+use scylla::observability::history::HistoryListener;
+
+use super::listener::Listener;
+use super::{ConnectError, working};
+use crate::statements::Prepared;
+use crate::stats::Kind;
+use crate::{Link, Shared, read};
+
+/// The fence that the liveness probe reads. It never exists, because generations start at 1.
+const PROBE_KEY: FenceKey = FenceKey { generation: 0, number: 0 };
+
+/// Runs until the store is closed.
+pub(crate) async fn maintain_session(shared: Arc<Shared>) {
+    let mut wait = limits::CASSANDRA_RECONNECT_MS;
+    while !shared.closing.load(Acquire) {
+        if connected(&shared).await {
+            wait = limits::CASSANDRA_RECONNECT_MS;
+        } else {
+            pause(&shared, wait).await;
+            wait = (wait * 2).min(limits::CASSANDRA_RECONNECT_MAX_MS);
+        }
+        if let Some(link) = shared.link.load_full() {
+            // The driver reconnects by itself, which is usually faster than a new session.
+            monitor(&shared, &link).await;
+        }
+    }
+    shared.opens.send_replace(false);
+    shared.stats.connected.store(false, Relaxed);
+    shared.link.store(None);
+}
+
+/// Makes one attempt to open a session and replace the current one.
+async fn connected(shared: &Arc<Shared>) -> bool {
+    match establish(shared).await {
+        Ok(link) => {
+            shared.install(link);
+            tracing::info!(keyspace = shared.options.keyspace, "connected to Cassandra");
+            true
+        }
+        Err(error) => {
+            shared.stats.connect_failures.fetch_add(1, Relaxed);
+            let error = error.to_string();
+            let last_error = shared.trouble.lock().replace(error.clone());
+            // Warn only when the error changes.
+            if last_error.as_deref() == Some(&error) {
+                tracing::debug!(error, "cannot connect to Cassandra; retrying with backoff");
+            } else {
+                tracing::warn!(error, "cannot connect to Cassandra; retrying with backoff");
+            }
+            false
+        }
+    }
+}
+
+async fn establish(shared: &Arc<Shared>) -> Result<Link, ConnectError> {
+    let session = Arc::new(working(&shared.options, &shared.stats).await?);
+    (shared.check)(session.clone()).await.map_err(ConnectError::Schema)?;
+    let listener: Arc<dyn HistoryListener> = Arc::new(Listener(shared.stats.clone()));
+    let prepared = Prepared::new(&session, &shared.options, &listener).await?;
+    let link = Link { session, prepared, listener };
+    // Installing the session closes the circuit breaker, so first verify that a quorum responds.
+    let fence_check = read::check_fence(shared, &link, PROBE_KEY, Kind::Pulse).await;
+    fence_check.map_err(|error| ConnectError::Silent(error.0))?;
+    Ok(link)
+}
+
+/// Probes an idle session. Returns when the store is closed, or has been unresponsive for so long that the
+/// servers' addresses may have changed.
+async fn monitor(shared: &Arc<Shared>, link: &Link) {
+    while !shared.closing.load(Acquire) {
+        pause(shared, limits::CASSANDRA_PULSE_MS).await;
+        let connections = link.session.get_metrics().get_total_connections();
+        shared.stats.connections.store(i64::try_from(connections).unwrap_or(i64::MAX), Relaxed);
+        let (open, silent) = {
+            let circuit = shared.circuit.lock();
+            (circuit.is_open(), circuit.silent(shared.now()))
+        };
+        if silent < limits::CASSANDRA_SILENCE_MS {
+            continue;
+        }
+        // This updates the circuit breaker, like any other request.
+        let fence_state = read::check_fence(shared, link, PROBE_KEY, Kind::Pulse).await;
+        if fence_state.is_err() && open && silent > limits::CASSANDRA_RENEW_MS {
+            return;
+        }
+    }
+}
+
+async fn pause(shared: &Arc<Shared>, millis: u64) {
+    shared.runtime.sleep(Duration::from_millis(millis)).await;
+}

@@ -1,0 +1,200 @@
+//! Combines small reads into multi-partition requests. A takeover opens thousands of journals with three
+//! similar reads each, and for a busy server an extra request costs more than an extra partition in a
+//! request.
+//!
+//! A few such reads are sent immediately; further ones wait, and then share a request. If a combined result
+//! is truncated or fails, the read is repeated in its own request, so a caller never gets a partial result.
+
+use std::collections::{HashMap, VecDeque};
+use std::sync::Arc;
+use std::sync::atomic::Ordering::Relaxed;
+
+use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_runtime::oneshot;
+use holdfast_store::rows::{Page, Row, Slice, Table};
+
+use super::{Collector, fault};
+use crate::stats::Kind;
+use crate::{Link, Shared};
+
+/// The table and key range, which must be equal for reads to be combined.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Shape {
+    table: Table,
+    from: Bytes,
+    to: Option<Bytes>,
+}
+
+impl Shape {
+    /// Returns `None` unless this is a typical read of a takeover: a journal's `heads` partition or segment,
+    /// the first row of a record, or the row that holds a list's start position.
+    pub(crate) fn of(slice: &Slice) -> Option<Self> {
+        let is_common = match slice.table {
+            Table::Heads | Table::Journal => slice.from.is_empty() && slice.to.is_none(),
+            Table::Records => slice.limit == 1,
+            Table::ActiveSessions | Table::Wakeups => slice.limit == 1 && slice.to.is_some(),
+            Table::Cluster
+            | Table::Fences
+            | Table::RecordHeads
+            | Table::RecordIndex
+            | Table::Config
+            | Table::Contacts
+            | Table::Workbins
+            | Table::ChannelAddresses
+            | Table::SmsParts
+            | Table::Changes
+            | Table::Statistics
+            | Table::Privacy
+            | Table::Audit => false,
+        };
+        let shape = || Self { table: slice.table, from: slice.from.clone(), to: slice.to.clone() };
+        (is_common && !slice.reverse).then(shape)
+    }
+}
+
+/// A waiting read. Dropping its sender makes the caller send its own request.
+#[derive(Debug)]
+pub(crate) struct WaitingRead {
+    pub partition: Bytes,
+    answer: oneshot::Sender<Vec<Row>>,
+}
+
+/// The reads that share one request.
+#[derive(Debug)]
+pub(crate) struct CombinedRead {
+    pub shape: Shape,
+    pub asked: Vec<WaitingRead>,
+}
+
+/// The queue of combinable reads. It has no lock, clock or I/O.
+#[derive(Debug, Default)]
+pub(crate) struct Waiting {
+    requests_in_flight: usize,
+    by_shape: VecDeque<CombinedRead>,
+}
+
+impl Waiting {
+    /// Queues a read. `None` means that the caller sends it now, and must call [`Self::ended`] afterwards.
+    pub(crate) fn offer(&mut self, shape: Shape, partition: Bytes) -> Option<oneshot::Receiver<Vec<Row>>> {
+        if self.requests_in_flight < limits::CASSANDRA_OPENING_REQUESTS {
+            self.requests_in_flight += 1;
+            return None;
+        }
+        let (answer, answered) = oneshot::channel();
+        let asked = WaitingRead { partition, answer };
+        let has_room = |combined_read: &&mut CombinedRead| {
+            let is_new = combined_read.asked.iter().all(|other| other.partition != asked.partition);
+            combined_read.shape == shape && combined_read.asked.len() < limits::CASSANDRA_COMPANY && is_new
+        };
+        match self.by_shape.iter_mut().find(has_room) {
+            Some(combined_read) => combined_read.asked.push(asked),
+            None => self.by_shape.push_back(CombinedRead { shape, asked: vec![asked] }),
+        }
+        Some(answered)
+    }
+
+    /// Records the end of a request, and returns the reads to send next.
+    pub(crate) fn ended(&mut self) -> Option<CombinedRead> {
+        let next = self.by_shape.pop_front();
+        self.requests_in_flight -= usize::from(next.is_none());
+        next
+    }
+}
+
+/// How a read is executed.
+pub(super) enum ReadPlan {
+    /// In its own request, with a permit if it is combinable.
+    Alone(Option<Permit>),
+    /// In a combined request, which another task sends.
+    Combined(oneshot::Receiver<Vec<Row>>),
+}
+
+/// Permission for one request. Dropping it sends the next waiting reads.
+pub(super) struct Permit(Arc<Shared>);
+
+impl Drop for Permit {
+    fn drop(&mut self) {
+        // Without a runtime the process is exiting, so no caller is waiting.
+        if tokio::runtime::Handle::try_current().is_ok() {
+            send_next(&self.0);
+        }
+    }
+}
+
+/// Decides how to read a slice, and queues it if it is to be combined.
+pub(super) fn plan_read(shared: &Arc<Shared>, slice: &Slice) -> ReadPlan {
+    let Some(shape) = Shape::of(slice) else { return ReadPlan::Alone(None) };
+    match shared.together.lock().offer(shape, slice.partition.clone()) {
+        None => ReadPlan::Alone(Some(Permit(shared.clone()))),
+        Some(answer) => ReadPlan::Combined(answer),
+    }
+}
+
+/// Waits for a combined result, and applies the slice's limits. Returns `None` if the slice must be read in
+/// its own request.
+pub(super) async fn await_combined(slice: &Slice, answer: oneshot::Receiver<Vec<Row>>) -> Option<Page> {
+    let rows = answer.await.ok()?;
+    let mut collector = Collector::new(slice);
+    rows.into_iter().for_each(|row| collector.take(row));
+    Some(Page { rows: collector.rows, more: collector.full })
+}
+
+/// Sends the oldest waiting reads in a new task.
+fn send_next(shared: &Arc<Shared>) {
+    let Some(combined_read) = shared.together.lock().ended() else { return };
+    let (runtime, shared) = (shared.runtime.clone(), shared.clone());
+    runtime.spawn(Box::pin(async move {
+        let turn = Permit(shared.clone());
+        if let Some(link) = shared.link.load_full() {
+            with_permit(turn, ask(&shared, &link, combined_read)).await;
+        }
+    }));
+}
+
+/// Runs `work` under a permit. Releases the permit early if `work` is slow, so that a hung server does not
+/// block other reads.
+pub(super) async fn with_permit<T>(turn: Permit, work: impl Future<Output = T>) -> T {
+    let mut work = std::pin::pin!(work);
+    tokio::select! {
+        biased;
+        done = &mut work => return done,
+        () = turn.0.runtime.sleep(turn.0.stats.late_after()) => {}
+    }
+    drop(turn);
+    work.await
+}
+
+async fn ask(shared: &Shared, link: &Link, CombinedRead { shape, asked }: CombinedRead) {
+    let statement = &link.prepared.of(shape.table).combined_read[usize::from(shape.to.is_some())];
+    let partitions: Vec<&Bytes> = asked.iter().map(|asked| &asked.partition).collect();
+    shared.stats.sent(Kind::Read);
+    let began = shared.runtime.monotonic();
+    let answer = match &shape.to {
+        None => link.session.execute_unpaged(statement, (partitions, &shape.from)).await,
+        Some(to) => link.session.execute_unpaged(statement, (partitions, &shape.from, to)).await,
+    };
+    shared.ended(Kind::Read, began, answer.as_ref().err().map(fault::of));
+    let rows = answer.ok().and_then(|answer| answer.into_rows_result().ok());
+    let Some(mut found) = rows.and_then(|rows| by_partition(rows.rows().ok()?)) else { return };
+    shared.stats.read_together.fetch_add(asked.len() as u64 - 1, Relaxed);
+    for WaitingRead { partition, answer } in asked {
+        let rows = found.remove(&partition).unwrap_or_default();
+        if rows.len() <= limits::CASSANDRA_COMPANY_ROWS {
+            // The caller may have been canceled.
+            let _ = answer.send(rows);
+        }
+    }
+}
+
+/// Groups rows by partition. Returns `None` if one cannot be decoded.
+fn by_partition<E>(
+    rows: impl Iterator<Item = Result<(Bytes, Bytes, Bytes), E>>,
+) -> Option<HashMap<Bytes, Vec<Row>>> {
+    let mut found = HashMap::<Bytes, Vec<Row>>::new();
+    for row in rows {
+        let (partition, clustering, value) = row.ok()?;
+        found.entry(partition).or_default().push(Row { clustering, value });
+    }
+    Some(found)
+}

@@ -1,0 +1,38 @@
+//! The circuit breaker, on a simulated clock.
+
+use holdfast_base::limits::{CASSANDRA_CIRCUIT_FAULTS, CASSANDRA_CIRCUIT_MS};
+
+use crate::connect::circuit::Circuit;
+
+/// Many simultaneous failures suggest one dead server, not a lost quorum.
+#[test]
+fn a_burst_of_failures_does_not_open_the_circuit() {
+    let mut circuit = Circuit::default();
+    assert!((0..1_000).all(|_| !circuit.failed(10)), "simultaneous failures do not open the circuit");
+    assert!(!circuit.is_open(), "the circuit should stay closed");
+}
+
+#[test]
+fn sustained_failures_open_the_circuit_once() {
+    let mut circuit = Circuit::default();
+    for i in 0..CASSANDRA_CIRCUIT_FAULTS - 1 {
+        assert!(!circuit.failed(CASSANDRA_CIRCUIT_MS * u64::from(i)), "too few failures to open the circuit");
+    }
+    let late = CASSANDRA_CIRCUIT_MS * 10;
+    assert!(circuit.failed(late) && circuit.is_open(), "sustained failures open the circuit");
+    assert!(!circuit.failed(late + 1), "the opening is reported only once");
+}
+
+#[test]
+fn a_response_resets_the_failures_and_closes_the_circuit() {
+    let mut circuit = Circuit::default();
+    for i in 0..100 {
+        assert!(!circuit.failed(i * CASSANDRA_CIRCUIT_MS), "isolated failures do not open the circuit");
+        assert!(!circuit.answered(i * CASSANDRA_CIRCUIT_MS + 1), "the circuit was already closed");
+    }
+    let opened = (0..CASSANDRA_CIRCUIT_FAULTS)
+        .any(|i| circuit.failed(1_000_000 + u64::from(i) * CASSANDRA_CIRCUIT_MS));
+    assert!(opened, "failures without a response open the circuit");
+    assert!(circuit.answered(2_000_000) && !circuit.is_open(), "a response closes the circuit");
+    assert_eq!(circuit.silent(2_000_700), 700, "silence is measured from the last response");
+}

@@ -1,0 +1,247 @@
+//! Decides which writes are sent now and which share a request, because a busy server spends more CPU time on
+//! a request than on a row. It has no lock, clock or I/O.
+//!
+//! Each partition has a queue with a limit on its requests in flight. A queue that has writes and is below
+//! that limit is *ready*. The ready queues are sent in order, several to a request:
+//!
+//! - at once, if no request is in flight or their writes fill a request;
+//! - while few requests are in flight, if one of their writes is urgent.
+//!
+//! Background writes are therefore sent with the next urgent write, or immediately if the node is idle. If
+//! `write_pace` is set, a pause follows each request, during which only full requests, claims and fences are
+//! sent.
+
+use std::collections::{HashMap, HashSet, VecDeque};
+
+use holdfast_base::limits;
+
+use super::Item;
+use super::group::{Key, PartitionWrites};
+
+/// The items of one request. Those of the same partition are adjacent.
+#[derive(Debug, Default)]
+pub(crate) struct WriteRequest {
+    pub items: Vec<Item>,
+    pub partitions: usize,
+    pub rows: usize,
+    pub bytes: usize,
+}
+
+/// The queues of all partitions that have writes waiting or in flight.
+#[derive(Debug)]
+pub(crate) struct WriteQueues {
+    queues: HashMap<Key, Queue>,
+    ready: VecDeque<Key>,
+    /// The number of requests in flight, excluding slow ones that were reported to [`Self::late`].
+    in_flight: usize,
+    waiting: usize,
+    /// Partitions whose last request failed. Such a partition shares no request with others until one of its
+    /// writes succeeds. Otherwise, a row that the server always rejects could block the other partitions.
+    failed: HashSet<Key>,
+    bounds: Bounds,
+    /// Whether a request was made since the last [`Self::pause`].
+    has_sent: bool,
+    is_paused: bool,
+}
+
+/// How a request completed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Completion {
+    /// Whether [`WriteQueues::late`] was called for it.
+    pub was_late: bool,
+    pub is_stored: bool,
+}
+
+/// The limits on requests in flight.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Bounds {
+    pub per_partition: usize,
+    /// The limit across all partitions. A request that is full is sent even beyond this limit.
+    pub total: usize,
+}
+
+#[derive(Debug, Default)]
+struct Queue {
+    in_flight: usize,
+    waiting: VecDeque<Item>,
+    /// The size of the waiting items.
+    bytes: usize,
+    is_ready: bool,
+}
+
+impl WriteQueues {
+    pub(crate) fn new(bounds: Bounds) -> Self {
+        let (queues, ready, failed) = (HashMap::new(), VecDeque::new(), HashSet::new());
+        Self { queues, ready, in_flight: 0, waiting: 0, failed, bounds, has_sent: false, is_paused: false }
+    }
+
+    /// The number of items that have not been sent.
+    pub(crate) fn waiting(&self) -> usize {
+        self.waiting
+    }
+
+    /// Whether nothing is waiting or in flight.
+    #[cfg(test)]
+    pub(crate) fn is_idle(&self) -> bool {
+        self.queues.is_empty() && self.ready.is_empty() && self.in_flight == 0
+    }
+
+    /// If the group can be sent immediately in its own request, returns that request. Otherwise, gives the
+    /// group back to the caller.
+    pub(crate) fn try_alone(&mut self, group: PartitionWrites) -> Result<WriteRequest, PartitionWrites> {
+        let has_room = |queue: &Queue| queue.in_flight < self.bounds.per_partition;
+        if !self.ready.is_empty()
+            || !self.may_send_group(&group)
+            || !self.queues.get(&group.key).is_none_or(has_room)
+        {
+            return Err(group);
+        }
+        self.queues.entry(group.key.clone()).or_default().in_flight += 1;
+        self.in_flight += 1;
+        self.has_sent = true;
+        let (rows, bytes) = (group.changes.len(), group.bytes);
+        Ok(WriteRequest { items: vec![Item { group, ticket: None }], partitions: 1, rows, bytes })
+    }
+
+    /// Queues the items of one batch, and returns the requests to send.
+    pub(crate) fn push(&mut self, items: impl IntoIterator<Item = Item>) -> Vec<WriteRequest> {
+        for item in items {
+            let queue = self.queues.entry(item.group.key.clone()).or_default();
+            if queue.in_flight < self.bounds.per_partition && !std::mem::replace(&mut queue.is_ready, true) {
+                self.ready.push_back(item.group.key.clone());
+            }
+            queue.bytes += item.group.bytes;
+            queue.waiting.push_back(item);
+            self.waiting += 1;
+        }
+        self.take_due()
+    }
+
+    /// Records the end of a request, and returns the requests to send.
+    pub(crate) fn complete(&mut self, request: &WriteRequest, how: Completion) -> Vec<WriteRequest> {
+        self.in_flight -= usize::from(!how.was_late);
+        for key in request.keys() {
+            if how.is_stored {
+                self.failed.remove(key);
+            } else if self.failed.len() < limits::CASSANDRA_APART {
+                self.failed.insert(key.clone());
+            }
+            self.release(key);
+        }
+        self.take_due()
+    }
+
+    /// Stops counting a slow request toward the total, and returns the requests to send.
+    pub(crate) fn late(&mut self) -> Vec<WriteRequest> {
+        self.in_flight -= 1;
+        self.take_due()
+    }
+
+    /// Treats all ready writes as urgent, and returns the requests to send.
+    pub(crate) fn flush(&mut self) -> Vec<WriteRequest> {
+        let is_due = |queues: &Self| !queues.ready.is_empty() && !queues.is_paused && queues.may_send(true);
+        std::iter::from_fn(|| is_due(self).then(|| self.take_request())).collect()
+    }
+
+    /// Starts a pause if a request was just made. After `true`, the caller must call [`Self::resume`].
+    pub(crate) fn pause(&mut self) -> bool {
+        std::mem::take(&mut self.has_sent) && !std::mem::replace(&mut self.is_paused, true)
+    }
+
+    /// Ends the pause, and returns the requests to send.
+    pub(crate) fn resume(&mut self) -> Vec<WriteRequest> {
+        self.is_paused = false;
+        self.take_due()
+    }
+
+    fn release(&mut self, key: &Key) {
+        let queue = self.queues.get_mut(key).expect("a queue exists while it has a request in flight");
+        queue.in_flight -= 1;
+        if queue.waiting.is_empty() {
+            if queue.in_flight == 0 {
+                self.queues.remove(key);
+            }
+        } else if !std::mem::replace(&mut queue.is_ready, true) {
+            self.ready.push_back(key.clone());
+        }
+    }
+
+    fn take_due(&mut self) -> Vec<WriteRequest> {
+        std::iter::from_fn(|| self.is_due().then(|| self.take_request())).collect()
+    }
+
+    /// Whether a request that is not full may be sent.
+    fn may_send(&self, is_urgent: bool) -> bool {
+        self.in_flight == 0 || (is_urgent && self.in_flight < self.bounds.total)
+    }
+
+    fn may_send_group(&self, group: &PartitionWrites) -> bool {
+        self.may_send(group.is_urgent()) && (!self.is_paused || group.is_claim_or_fence())
+    }
+
+    fn is_due(&self) -> bool {
+        let queues = || self.ready.iter().filter_map(|key| self.queues.get(key));
+        // Check the number of ready queues first, so that the other conditions iterate over a bounded number
+        // of queues.
+        self.ready.len() >= limits::CASSANDRA_TOGETHER_LANES
+            || queues().map(|queue| queue.bytes).sum::<usize>() >= limits::CASSANDRA_TOGETHER_BYTES
+            || self.ready.iter().any(|key| self.failed.contains(key))
+            || (self.may_send(true)
+                && queues().flat_map(|queue| &queue.waiting).any(|item| self.may_send_group(&item.group)))
+    }
+
+    /// Takes the items of the first ready queue, and of the following ones while they fit.
+    fn take_request(&mut self) -> WriteRequest {
+        let mut request = WriteRequest::default();
+        while let Some(key) = self.ready.pop_front() {
+            let has_failed = self.failed.contains(&key);
+            let queue = self.queues.get_mut(&key).expect("a ready queue exists");
+            let taken = if has_failed && request.partitions > 0 { 0 } else { request.pack(queue) };
+            self.waiting -= taken;
+            queue.in_flight += usize::from(taken > 0);
+            queue.is_ready = !queue.waiting.is_empty() && queue.in_flight < self.bounds.per_partition;
+            if queue.waiting.is_empty() && !has_failed {
+                continue;
+            }
+            match (queue.is_ready, taken) {
+                (false, _) => {}
+                (true, 0) => self.ready.push_front(key),
+                (true, _) => self.ready.push_back(key),
+            }
+            break;
+        }
+        self.in_flight += 1;
+        self.has_sent = true;
+        request
+    }
+}
+
+impl WriteRequest {
+    /// Its partitions, each once.
+    fn keys(&self) -> impl Iterator<Item = &Key> {
+        self.items.chunk_by(|a, b| a.group.key == b.group.key).map(|items| &items[0].group.key)
+    }
+
+    /// Takes the first items of a queue while they fit, and returns their number. An empty request takes at
+    /// least one.
+    fn pack(&mut self, queue: &mut Queue) -> usize {
+        let (max_rows, max_bytes) = match self.partitions {
+            0 => (limits::CASSANDRA_BATCH_ROWS, limits::CASSANDRA_BATCH_BYTES),
+            limits::CASSANDRA_TOGETHER_LANES.. => return 0,
+            _ => (limits::CASSANDRA_TOGETHER_ROWS, limits::CASSANDRA_TOGETHER_BYTES),
+        };
+        let before = self.items.len();
+        while let Some(first) = queue.waiting.front() {
+            let (rows, bytes) = (self.rows + first.group.changes.len(), self.bytes + first.group.bytes);
+            if !self.items.is_empty() && (rows > max_rows || bytes > max_bytes) {
+                break;
+            }
+            queue.bytes -= first.group.bytes;
+            (self.rows, self.bytes) = (rows, bytes);
+            self.items.extend(queue.waiting.pop_front());
+        }
+        let taken = self.items.len() - before;
+        self.partitions += usize::from(taken > 0);
+        taken
+    }
+}
