@@ -25,7 +25,7 @@ const EXEMPT: &[(&str, &str)] = &[
 
 /// The files that read what was stored at a lower level.
 const MIGRATION: [&str; 3] = [
-    "crates/shard-api/src/config/upgrade.rs",
+    "crates/config-store/src/upgrade.rs",
     "crates/statistics/src/aggregate/settings.rs",
     "src/node/cli/admin/store/restore.rs",
 ];

@@ -1,12 +1,12 @@
 //! Builds the document or the snippets of a conversation of any size, one page of events at a time.
 
+use holdfast_config_store::upgrade::MASKED_LEVEL;
 use holdfast_domain::session::Reader;
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
 use holdfast_search::{Document, Excerpts, Query};
 use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
-use holdfast_shard_api::config::upgrade::MASKED_LEVEL;
 use holdfast_text::masking::{self, Masks};
 
 use crate::document::{Collected, collected_document};

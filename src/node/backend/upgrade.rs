@@ -5,10 +5,10 @@ use std::time::Duration;
 use anyhow::{Context as _, bail};
 use holdfast_base::limits;
 use holdfast_config::center::level::FLOOR;
+use holdfast_config_store::upgrade::{Upgrade, UpgradeError};
 use holdfast_outbound::decisions::DecisionLog;
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
-use holdfast_shard_api::config::upgrade::{Upgrade, UpgradeError};
 use holdfast_store::status::StatusCell;
 
 use crate::node::config::StoreKind;

@@ -4,8 +4,8 @@ use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
 use holdfast_config::center::Center;
+use holdfast_config_store::secrets::read_secret_files;
 use holdfast_outbound::json::center_schema::center_schema;
-use holdfast_shard_api::config::secrets::read_secret_files;
 
 use super::super::config::{Flags, KEYS, Sources, load, unknown_variables};
 use super::super::exit::Exit;

@@ -14,9 +14,9 @@ use holdfast_cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use holdfast_cassandra::schema::status::status_of;
 use holdfast_cassandra::schema::steps::STEPS;
 use holdfast_cassandra::{Cassandra, connect, unchecked};
+use holdfast_config_store::upgrade::Upgrade;
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::generation::{self, Change};
-use holdfast_shard_api::config::upgrade::Upgrade;
 use scylla::client::session::Session;
 
 use super::super::backend::cassandra::{cluster_config, options};

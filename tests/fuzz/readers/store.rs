@@ -62,7 +62,7 @@ pub const READERS: [(&str, Reader); 14] = [
     }),
     ("report-rows", |bytes| {
         let _ = (Vector::decode(bytes).is_ok(), IntervalRow::decode(bytes).is_ok());
-        let _ = holdfast_shard_api::config::accounts::security::AccountSecurity::from_bytes(bytes).is_ok();
+        let _ = holdfast_config_store::accounts::security::AccountSecurity::from_bytes(bytes).is_ok();
         same(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
     }),
 ];

@@ -4,7 +4,7 @@
 use holdfast_api::auth::keys::hex;
 use holdfast_api::auth::password::temporary;
 use holdfast_base::types::Time;
-use holdfast_shard_api::config::accounts::security::AccountSecurity;
+use holdfast_config_store::accounts::security::AccountSecurity;
 use serde_json::{Value, json};
 
 use super::support::{PASSWORD_HASH, account, admin, start};

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use holdfast_config::center::version::VersionRow;
-use holdfast_shard_api::config::versions::{self, KIND};
+use holdfast_config_store::versions::{self, KIND};
 use holdfast_store::reading;
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Rows as _, Table};

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::{Agent, Center};
-use holdfast_shard_api::config::passwords::password_mark;
+use holdfast_config_store::passwords::password_mark;
 
 use super::token::Claim;
 

@@ -7,6 +7,7 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_config::center::{Center, Person};
+use holdfast_config_store::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_outbound::json::errors::Problem;
@@ -14,7 +15,6 @@ use holdfast_shard_api::api::access::{Access, Accounts};
 use holdfast_shard_api::api::{
     AgentSummary, ApplyError, BoxFuture, Document, Mailbox, Receipt, RequestError, StaffRouter,
 };
-use holdfast_shard_api::config::accounts::security::{self as account_security, AccountSecurity};
 
 use super::boards::view::{Index, recent_overview};
 use super::sessions::{Reply, forward};

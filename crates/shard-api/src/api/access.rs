@@ -98,9 +98,9 @@ pub struct Access {
     state: watch::Sender<State>,
     groups: [watch::Sender<()>; WAKE_GROUPS as usize],
     /// Serializes this node's writers, whose compare-and-set operations would otherwise conflict.
-    pub(crate) writer: tokio::sync::Mutex<()>,
+    pub writer: tokio::sync::Mutex<()>,
     /// The hash of each bucket that was added, so that an unchanged one is not decoded again.
-    pub(crate) applied: parking_lot::Mutex<BTreeMap<Vec<u8>, u64>>,
+    pub applied: parking_lot::Mutex<BTreeMap<Vec<u8>, u64>>,
 }
 
 #[derive(Debug, Default)]
@@ -134,7 +134,7 @@ impl Access {
 
     /// Adds revocations. An entry is dropped only if another entry covers it, so the result does not depend
     /// on the order in which store reads finish.
-    pub(crate) fn add(&self, entries: Vec<Revocation>) {
+    pub fn add(&self, entries: Vec<Revocation>) {
         let covers = |one: &Revocation, other: &Revocation| {
             one.cutoff >= other.cutoff && (one.device.is_none() || one.device == other.device)
         };

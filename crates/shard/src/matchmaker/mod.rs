@@ -9,13 +9,13 @@ use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::routing::{RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
+use holdfast_config_store::centers::Centers;
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_routing::{Ignored, Matchmaker, Proposal};
 use holdfast_runtime::{Runtime, SteadyClock, mpsc};
 use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::queues::{QueueStats, QueueStatus};
-use holdfast_shard_api::config::centers::Centers;
 
 use crate::services::local::LocalShards;
 
@@ -282,9 +282,9 @@ fn log_ignored(ignored: &Ignored) {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_config_store::secrets::SecretDirectory;
     use holdfast_runtime::oneshot;
     use holdfast_runtime::paused::Clock;
-    use holdfast_shard_api::config::secrets::SecretDirectory;
 
     use super::*;
     use crate::services::local::NoRemoteShards;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::WorkbinId;
+use holdfast_config_store::former::Wanted;
 use holdfast_shard_api::api::BoxFuture;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::config::former::Wanted;
 use holdfast_store::rows::ReadError;
 
 use crate::services::NodeServices;

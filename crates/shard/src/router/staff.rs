@@ -8,6 +8,8 @@ use futures_util::future::try_join_all;
 use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, Person};
+use holdfast_config_store::former::Wanted;
+use holdfast_config_store::{guard, versions};
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_runtime::watch;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
@@ -21,8 +23,6 @@ use holdfast_shard_api::api::{
     ApplyError, BoxFuture, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError,
     SessionRouter, StaffRouter,
 };
-use holdfast_shard_api::config::former::Wanted;
-use holdfast_shard_api::config::{guard, versions};
 use holdfast_shard_api::history::list_rows::List;
 use holdfast_shard_api::history::{agent_days, threads};
 use holdfast_store::contacts::ContactReader;

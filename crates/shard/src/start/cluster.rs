@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
+use holdfast_config_store::levels::Levels;
 use holdfast_ownership::Join;
 use holdfast_runtime::{Runtime, mpsc, oneshot};
 use holdfast_shard_api::api::nodes::{Method, Owner, Peers};
@@ -12,7 +13,6 @@ use holdfast_shard_api::api::outbound::OutboundPort;
 use holdfast_shard_api::api::ownership::OwnershipLog;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{StaffRouter, place};
-use holdfast_shard_api::config::levels::Levels;
 use holdfast_shard_api::wire::Answer;
 use holdfast_store::rows::Rows;
 

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
+use holdfast_config_store::accounts::revocations;
+use holdfast_config_store::{passwords, people, responses, versions};
 use holdfast_runtime::watch;
-use holdfast_shard_api::config::accounts::revocations;
-use holdfast_shard_api::config::{passwords, people, responses, versions};
 use holdfast_store::revisions::{Revisions, Watch};
 use holdfast_store::rows::{ReadError, Table};
 use holdfast_store::status;

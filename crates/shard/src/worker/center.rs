@@ -3,13 +3,13 @@
 
 use holdfast_base::types::{Audience, MessageId, Role};
 use holdfast_config::center::{Agent, Center, StaffRole};
+use holdfast_config_store::centers::Place;
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Actor, AfterLeave, Notice};
 use holdfast_domain::session::input::{Act, FromAgent};
 use holdfast_domain::session::{DecisionContext, Session};
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
-use holdfast_shard_api::config::centers::Place;
 
 use super::journal::{Journals, Machine, OpenJournal, PendingInput};
 use super::{Completion, Worker};

@@ -2,7 +2,7 @@
 
 use holdfast_cassandra::preflight::gather::RowReader;
 use holdfast_config::center::version::VersionRow;
-use holdfast_shard_api::config::versions::{KIND, text_partition};
+use holdfast_config_store::versions::{KIND, text_partition};
 use holdfast_store::rows::Table;
 
 /// The bytes of the newest version; `None` if there is none or it cannot be read.

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use holdfast_cassandra::preflight::Finding;
+use holdfast_config_store::upgrade::Upgrade;
 use holdfast_runtime::SystemRuntime;
-use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_store::rows::Rows;
 use holdfast_store::rows::embedded::ReadOnlyStore;
 

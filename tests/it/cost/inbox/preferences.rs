@@ -3,13 +3,11 @@
 use std::sync::Arc;
 
 use holdfast_base::types::AgentId;
+use holdfast_config_store::accounts::preferences::{NotificationSettings, PushDevice, update_notifications};
+use holdfast_config_store::passwords::password_mark;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::config::accounts::preferences::{
-    NotificationSettings, PushDevice, update_notifications,
-};
-use holdfast_shard_api::config::passwords::password_mark;
 use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 

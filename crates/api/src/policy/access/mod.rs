@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_config::center::{Center, StaffRole};
+use holdfast_config_store::passwords::password_mark;
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::enums;
 use holdfast_shard_api::api::Principal;
-use holdfast_shard_api::config::passwords::password_mark;
 
 use super::ApiState;
 use crate::auth::grant::{Grant, Holder};

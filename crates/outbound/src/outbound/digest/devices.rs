@@ -3,11 +3,11 @@
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_channel_adapters::push::{self, Notification};
 use holdfast_config::center::Center;
+use holdfast_config_store::accounts::preferences::{self, NotificationSettings, PushDevice};
+use holdfast_config_store::accounts::security as account_security;
+use holdfast_config_store::passwords::password_mark;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
-use holdfast_shard_api::config::accounts::preferences::{self, NotificationSettings, PushDevice};
-use holdfast_shard_api::config::accounts::security as account_security;
-use holdfast_shard_api::config::passwords::password_mark;
 
 use super::Reason;
 use crate::outbound::push::staff;

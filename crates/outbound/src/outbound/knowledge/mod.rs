@@ -11,13 +11,13 @@ use std::time::Duration;
 
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::BotProtocol;
+use holdfast_config_store::documents::Documents;
+use holdfast_config_store::off_thread;
 use holdfast_knowledge::catalog::{Catalog, Manifest};
 use holdfast_knowledge::index::{Index, IndexError};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::JournalSource;
-use holdfast_shard_api::config::documents::Documents;
-use holdfast_shard_api::config::off_thread;
 use holdfast_store::revisions::Watch;
 use holdfast_store::rows::{ReadError, Table, WriteError};
 use parking_lot::Mutex;

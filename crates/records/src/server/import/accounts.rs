@@ -1,12 +1,12 @@
 //! Imports what surrounds the conversations: accounts, passwords, holds, erasure requests and audit entries.
 
 use holdfast_base::types::AgentId;
+use holdfast_config_store::accounts::security::{self as account_security, AccountSecurity};
+use holdfast_config_store::passwords::{password_overrides, restore_password_overrides};
 use holdfast_domain::stored::access::{decode_binding, decode_person};
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::{PrivacyError, Restore, Restored};
 use holdfast_shard_api::api::access::PasswordOverride;
-use holdfast_shard_api::config::accounts::security::{self as account_security, AccountSecurity};
-use holdfast_shard_api::config::passwords::{password_overrides, restore_password_overrides};
 
 use super::{Failure, Import, Imported, rejected};
 use crate::Invalid;

@@ -1,9 +1,9 @@
 //! The feature level cannot be raised while any node in the map runs an older release. Once it is raised,
 //! such a node cannot join.
 
+use holdfast_config_store::levels::{Levels, TooEarly};
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
 use holdfast_runtime::SystemRuntime;
-use holdfast_shard_api::config::levels::{Levels, TooEarly};
 
 use super::fixtures::LocalLog;
 

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, JournalId, SessionId};
 use holdfast_config::center::Center;
+use holdfast_config_store::former::Wanted;
+use holdfast_config_store::{people, versions};
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::redaction::Redactions;
@@ -14,8 +16,6 @@ use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, SourceResult};
 use holdfast_shard_api::api::request::{Request, Response};
 use holdfast_shard_api::api::{BoxFuture, RequestError};
-use holdfast_shard_api::config::former::Wanted;
-use holdfast_shard_api::config::{people, versions};
 use holdfast_shard_api::history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
 use holdfast_shard_api::history::scan::Replay;
 use holdfast_shard_api::history::workbins::PAGE_AGE;

@@ -11,10 +11,10 @@ use holdfast_base::limits;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::DeriveVapidKey;
+use holdfast_config_store::centers::Centers;
 use holdfast_ownership::{Map, State};
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
 use holdfast_store::status::{Phase, StatusCell};
 

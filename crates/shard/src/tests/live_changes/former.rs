@@ -41,10 +41,10 @@ fn a_session_of_a_removed_service_continues_after_a_restart_with_the_last_rules(
 
 #[test]
 fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
-    use holdfast_shard_api::config::centers::Centers;
-    use holdfast_shard_api::config::levels::Levels;
-    use holdfast_shard_api::config::secrets::SecretDirectory;
-    use holdfast_shard_api::config::versions;
+    use holdfast_config_store::centers::Centers;
+    use holdfast_config_store::levels::Levels;
+    use holdfast_config_store::secrets::SecretDirectory;
+    use holdfast_config_store::versions;
     use holdfast_store::rows::embedded::{Options, open_at};
 
     let disk = Disk::new();

@@ -6,6 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::{JournalId, SessionId};
+use holdfast_config_store::former::Wanted;
 use holdfast_domain::session::event::{Event, EventKind, MessageRedacted};
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::redaction::Redactions;
@@ -13,7 +14,6 @@ use holdfast_domain::session::{Presence, Rejection, Session};
 use holdfast_domain::stored;
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::history::redaction::{parts_without_html, rewritten_part};
 use holdfast_store::changes::{self, Change, ChangeState};
 use holdfast_store::journal::record::{RecordHead, rewrite_part};

@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
+use holdfast_config_store::centers::Place;
 use holdfast_domain::session::event::{ActionEvent, ActionStep, Actor, Event, EventKind, Notice, Proposal};
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::outbound::{EndedAction, EntryKind, OutboundRequest, TranscriptEntry};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{OutboundId, Session};
 use holdfast_shard_api::api::outbound::{Answer, Request};
-use holdfast_shard_api::config::centers::Place;
 use holdfast_shard_api::history::reading;
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};

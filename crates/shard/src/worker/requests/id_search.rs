@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{JournalId, Seq};
+use holdfast_config_store::former::Wanted;
+use holdfast_config_store::versions;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::{Principal, RequestError};
-use holdfast_shard_api::config::former::Wanted;
-use holdfast_shard_api::config::versions;
 use holdfast_shard_api::history::{idempotency, reading};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::Rows;

@@ -4,14 +4,14 @@ use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use holdfast_api::auth::token::random_secret;
 use holdfast_base::types::Time;
+use holdfast_config_store::upgrade::Upgrade;
+use holdfast_config_store::versions::stored_level;
 use holdfast_outbound::decisions::{Backlog, Location, StoreLog, forget_receipts};
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_shard::restore::Reconciler;
-use holdfast_shard_api::config::upgrade::Upgrade;
-use holdfast_shard_api::config::versions::stored_level;
 use holdfast_store::rows::Rows;
 use holdfast_store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 

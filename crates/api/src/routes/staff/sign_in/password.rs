@@ -2,9 +2,9 @@
 
 use axum::Json;
 use holdfast_base::types::AgentId;
+use holdfast_config_store::passwords::password_mark;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
-use holdfast_shard_api::config::passwords::password_mark;
 use holdfast_text::normalize::composed;
 use serde::Deserialize;
 use utoipa::ToSchema;

@@ -7,12 +7,12 @@ use holdfast_base::limits::PROBLEMS_MAX;
 use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
 use holdfast_runtime::Runtime;
+use holdfast_shard_api::api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
-use super::centers::Centers;
-use super::former::Wanted;
-use super::versions::{self, parse_off_thread, stopping};
-use crate::api::{ApplyError, RequestError};
+use crate::centers::Centers;
+use crate::former::Wanted;
+use crate::versions::{self, parse_off_thread, stopping};
 
 const HISTORY_PAGE: usize = 100;
 /// The approximate size of an agent's table, from which the cost of a comparison is estimated.

@@ -12,14 +12,14 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_domain::stored::access::{decode_revocations, encode_revocations};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::access::Access;
 use holdfast_store::reading;
 use holdfast_store::revisions::REVOCATIONS;
 use holdfast_store::rows::{ReadError, Row, Rows, Table};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{ATTEMPTS, CONTENDED, Cell, preferences, unreadable};
-use crate::api::RequestError;
-use crate::api::access::Access;
 
 /// The partition of the entries.
 pub const LIST: Bytes = REVOCATIONS;

@@ -1,12 +1,10 @@
 //! Tests which configuration version applies to a session, and the closing time of its service.
 
-use holdfast_base::types::AgentId;
-use holdfast_base::types::Time;
-use holdfast_config::center::Center;
-use holdfast_config::center::{SecretFiles, Source, parse};
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::{Center, SecretFiles, Source, parse};
 
-use super::centers::Centers;
-use super::secrets::SecretDirectory;
+use crate::centers::Centers;
+use crate::secrets::SecretDirectory;
 
 fn version(version: u64, nick: &str, limit: u32, more: &str) -> Center {
     let text = format!(

@@ -5,11 +5,11 @@ use futures_util::future::try_join_all;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
+use holdfast_shard_api::api::RequestError;
 use holdfast_store::rows::Rows;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
-use crate::api::RequestError;
-use crate::config::passwords::password_mark;
+use crate::passwords::password_mark;
 
 const VERSION: u8 = 1;
 /// Rows that a configuration change updates at once.

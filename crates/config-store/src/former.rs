@@ -8,7 +8,7 @@ use std::sync::Arc;
 use holdfast_base::types::{AgentId, WorkbinId};
 use holdfast_config::center::{Center, Grant, Service};
 
-use super::centers::ServiceMasks;
+use crate::centers::ServiceMasks;
 
 /// Something that the active version lacks and an earlier one may have.
 #[derive(Clone, Debug)]

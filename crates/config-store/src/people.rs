@@ -6,12 +6,12 @@ use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Person;
 use holdfast_domain::stored::{decode_person, encode_person};
+use holdfast_shard_api::api::RequestError;
 use holdfast_store::journal::keys::number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table, WriteError};
 
-use crate::api::RequestError;
-use crate::config::centers::Centers;
+use crate::centers::Centers;
 
 /// The partition key of the users' rows in the table `config`.
 pub const KIND: &[u8] = b"people";

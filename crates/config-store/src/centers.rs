@@ -9,16 +9,16 @@ use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
 use holdfast_config::center::{Center, Grant, Person, Queue, SecretFiles, Service};
 use holdfast_runtime::watch;
+use holdfast_shard_api::api::Document;
 use holdfast_text::masking::Masks;
 use parking_lot::Mutex;
 
-use super::absences;
-use super::former::{Former, Wanted};
-use super::mask_history::MaskHistory;
-use super::metrics::declare_metrics;
-use super::passwords::{self, Overrides};
-use super::secrets::SecretDirectory;
-use crate::api::Document;
+use crate::absences;
+use crate::former::{Former, Wanted};
+use crate::mask_history::MaskHistory;
+use crate::metrics::declare_metrics;
+use crate::passwords::{self, Overrides};
+use crate::secrets::SecretDirectory;
 
 /// The configuration as this node knows it.
 #[derive(Debug)]

@@ -1,22 +1,22 @@
 //! The passwords that agents chose themselves. They are not in the configuration, where the next `apply` would
 //! revert them. Each change is a numbered row, so a node reads on from the newest that it knows. The same
-//! rows hold their [absences](super::absences).
+//! rows hold their [absences](crate::absences).
 
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::access::PasswordOverride;
 use holdfast_store::journal::keys::number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table};
 use sha2::{Digest as _, Sha256};
 
-use super::absences::OwnAbsence;
-use super::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
-use super::centers::Centers;
-use crate::api::RequestError;
-use crate::api::access::PasswordOverride;
+use crate::absences::OwnAbsence;
+use crate::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
+use crate::centers::Centers;
 
 /// The partition of all changes.
 pub const PARTITION: Bytes = Bytes::from_static(b"passwords");

@@ -8,18 +8,18 @@ use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
 use holdfast_config::center::{self, Center, Origin, Parsed, Source, level};
 use holdfast_runtime::Runtime;
+use holdfast_shard_api::api::access::Access;
+use holdfast_shard_api::api::{ApplyError, RequestError};
 use holdfast_store::journal::keys::number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
-use crate::api::access::Access;
-use crate::api::{ApplyError, RequestError};
-use crate::config::accounts::revocations;
-use crate::config::accounts::security::{end_links, reset_reused_names};
-use crate::config::centers::Centers;
-use crate::config::former::Wanted;
-use crate::config::levels::{Levels, TooEarly};
-use crate::config::{guard, off_thread, people};
+use crate::accounts::revocations;
+use crate::accounts::security::{end_links, reset_reused_names};
+use crate::centers::Centers;
+use crate::former::Wanted;
+use crate::levels::{Levels, TooEarly};
+use crate::{guard, off_thread, people};
 
 /// The partition of the `config` table that holds the contact center's configuration versions.
 pub const KIND: &[u8] = b"center";
@@ -70,7 +70,7 @@ pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers)
     if !centers.current().sign_in.is_empty() {
         people::load(rows, centers).await?;
     }
-    super::passwords::load(rows, centers).await?;
+    crate::passwords::load(rows, centers).await?;
     Ok(centers.current().version)
 }
 
@@ -211,7 +211,7 @@ fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parse
     let mut parsed = read(text, Origin::Stored)
         .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
     (parsed.center.version, parsed.center.level) = (version, level);
-    if level < super::upgrade::CONTACTS_LEVEL {
+    if level < crate::upgrade::CONTACTS_LEVEL {
         parsed.center.treat_references_as_literals();
     }
     Ok(parsed)

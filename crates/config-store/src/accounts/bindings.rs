@@ -4,10 +4,10 @@
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Binding;
 use holdfast_domain::stored::access::{decode_binding, encode_binding};
+use holdfast_shard_api::api::RequestError;
 use holdfast_store::rows::Rows;
 
 use super::{Cell, unreadable};
-use crate::api::RequestError;
 
 fn account_cell(agent: &AgentId) -> Cell {
     Cell::single(format!("account\0{}", agent.0))

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
+use holdfast_shard_api::api::RequestError;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
-use crate::api::RequestError;
 
 /// The partition with each agent's [`NotificationSettings`], so that the digests read them all at once.
 pub const NOTIFICATIONS: &[u8] = b"notifications";

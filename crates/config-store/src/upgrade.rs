@@ -8,12 +8,12 @@ use holdfast_config::center::level::{self, FLOOR};
 use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
 use holdfast_config::center::{Origin, SecretFiles};
 use holdfast_runtime::Runtime;
+use holdfast_shard_api::api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
-use super::centers::Centers;
-use super::guard;
-use super::versions::{self, StoredText};
-use crate::api::{ApplyError, RequestError};
+use crate::centers::Centers;
+use crate::guard;
+use crate::versions::{self, StoredText};
 
 /// Below this level, text was stored unmasked.
 pub const MASKED_LEVEL: u32 = 2;

@@ -4,10 +4,9 @@
 
 use bytes::Bytes;
 use holdfast_config::center::version::text_hash;
+use holdfast_shard_api::api::{Document, RequestError};
 use holdfast_store::journal::keys::number;
 use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
-
-use crate::api::{Document, RequestError};
 
 /// The versions of one document, by the name of their partition.
 #[derive(Clone, Copy, Debug)]

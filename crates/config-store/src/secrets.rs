@@ -11,8 +11,8 @@ use holdfast_config::center::{Secret, SecretFiles, is_secret_file_name};
 use holdfast_runtime::Runtime;
 use holdfast_text::encoding;
 
-use super::centers::Centers;
-use super::off_thread;
+use crate::centers::Centers;
+use crate::off_thread;
 
 /// The largest secret file, in bytes.
 const FILE_BYTES: u64 = 16 * 1024;

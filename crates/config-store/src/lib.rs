@@ -1,4 +1,12 @@
 //! Stores and loads the versioned configuration, and keeps this node's copy of it.
+//!
+//! It imports the layers up to `shard-api`. Start at [`versions`].
+//!
+//! | Topic | Location |
+//! |---|---|
+//! | Secrets, standard responses and passwords | [`secrets`], [`responses`], [`passwords`] |
+//! | Revocations, invitations, the second factor and staff preferences | [`accounts`] |
+//! | Migrating the store of an earlier release | [`upgrade`] |
 
 pub mod absences;
 pub mod accounts;
@@ -20,6 +28,8 @@ pub mod upgrade;
 mod upgrade_tests;
 pub mod versions;
 
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;
 use holdfast_runtime::{Runtime, oneshot};
 
 /// Runs blocking work on its own thread. `None` if the runtime dropped it.

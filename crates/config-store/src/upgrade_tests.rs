@@ -9,8 +9,8 @@ use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_store::rows::Rows;
 use holdfast_store::rows::doubles::{FaultyRows, Memory};
 
-use super::upgrade::{Upgrade, UpgradeError};
-use super::versions::{self, KIND};
+use crate::upgrade::{Upgrade, UpgradeError};
+use crate::versions::{self, KIND};
 
 const TEXT: &str = "[unit.u]\ntitle = \"U\"\n";
 

@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
+use holdfast_shard_api::api::RequestError;
 use holdfast_store::rows::Rows;
 
-use super::accounts::{ATTEMPTS, CONTENDED, unreadable};
-use super::centers::Centers;
-use super::passwords;
-use crate::api::RequestError;
+use crate::accounts::{ATTEMPTS, CONTENDED, unreadable};
+use crate::centers::Centers;
+use crate::passwords;
 
 /// Precedes the row of an absence. That of a password starts with its version number.
 const PREFIX: &[u8] = b"absence";

@@ -1,11 +1,11 @@
 //! Stores and loads the standard (canned) responses. All responses form one text. The text is versioned
 //! separately from the configuration, with one row per version. The caller validates the text.
 
+use holdfast_shard_api::api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
-use crate::api::{ApplyError, RequestError};
-use crate::config::centers::Centers;
-use crate::config::documents::Documents;
+use crate::centers::Centers;
+use crate::documents::Documents;
 
 /// The key of the partition that has the version rows.
 pub const KIND: &[u8] = RESPONSES.0.as_bytes();

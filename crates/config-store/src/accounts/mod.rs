@@ -6,9 +6,8 @@ pub mod revocations;
 pub mod security;
 
 use bytes::Bytes;
+use holdfast_shard_api::api::RequestError;
 use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError, WriteRejection};
-
-use crate::api::RequestError;
 
 /// The maximum number of attempts at a compare-and-set that conflicts with other nodes.
 pub(super) const ATTEMPTS: usize = 20;
