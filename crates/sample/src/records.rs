@@ -4,7 +4,7 @@ use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::session::Session;
 use holdfast_domain::stored::{encode_agent, encode_head, encode_session};
-use holdfast_shard_api::history::records::{index_names, month as record_month};
+use holdfast_history::records::{index_names, month as record_month};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::record::{self, Parts, RecordHead};
 use holdfast_store::rows::Mutation;

@@ -16,7 +16,6 @@
 //! | Hashes of removed text, and of signed claims | `fingerprints.rs` and `claims.rs` in `history/` |
 
 pub mod api;
-pub mod history;
 pub mod wire;
 
 // The derive macros expand to `crate::codec`.

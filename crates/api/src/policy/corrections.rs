@@ -9,9 +9,9 @@ use holdfast_domain::session::email::{CC_MAX, REPLY_CC, addresses};
 use holdfast_domain::session::event::{Correction, LinkKind, Linked, Merge, TAGS_MAX, TagChange, Target};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
+use holdfast_history::fingerprints::Fingerprints;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Receipt, RequestError, Summary};
-use holdfast_shard_api::history::fingerprints::Fingerprints;
 use holdfast_text::email::is_recipient;
 
 use super::contacts::contact_id_of;

@@ -11,13 +11,13 @@ use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::{Actor, Correction, Event, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, email, forward};
+use holdfast_history::related::Relation;
 use holdfast_mail::{TokenKey, credentials};
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::bodies::{Forward, RelatedMessages};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::Principal;
-use holdfast_shard_api::history::related::Relation;
 
 use super::files::{self, NewFile};
 use super::{Caller, Permission, Read};

@@ -3,8 +3,8 @@
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
 use holdfast_domain::session::RecordState;
 use holdfast_domain::stored::decode_agent;
-use holdfast_shard_api::history::records::next_month as next_record_month;
-use holdfast_shard_api::history::related::Relation;
+use holdfast_history::records::next_month as next_record_month;
+use holdfast_history::related::Relation;
 use holdfast_store::contacts::HistoryQuery;
 use holdfast_store::reading::{self, Proof};
 

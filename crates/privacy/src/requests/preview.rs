@@ -11,7 +11,7 @@ use holdfast_config::center::{Center, Service};
 use holdfast_domain::contact::provenance::Supplied;
 use holdfast_domain::contact::{Contact, limits};
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_shard_api::history::related::{Relation, Relative};
+use holdfast_history::related::{Relation, Relative};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::{CONVERSATIONS_MAX, RequestTarget};

@@ -2,9 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_shard_api::history::records::{
-    FIRST_RECORD, month as record_month, next_month as next_record_month,
-};
+use holdfast_history::records::{FIRST_RECORD, month as record_month, next_month as next_record_month};
 use holdfast_store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::monthly;
 use holdfast_store::rows::{Rows, Slice, Table};

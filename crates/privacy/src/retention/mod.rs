@@ -7,7 +7,7 @@ pub(crate) mod rules;
 use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_config::center::write_duration;
-use holdfast_shard_api::history::records::next_month as next_record_month;
+use holdfast_history::records::next_month as next_record_month;
 use holdfast_store::reading;
 use holdfast_store::rows::Table;
 

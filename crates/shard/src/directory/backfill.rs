@@ -9,9 +9,7 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_shard_api::history::records::{
-    FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month,
-};
+use holdfast_history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
 use holdfast_store::contacts::{Backfill, rows};
 use holdfast_store::erasure;
 use holdfast_store::journal::record::{self, index_key, index_partition, parse_index_key};

@@ -11,10 +11,10 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_history::list_rows::List;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{BoxFuture, RequestError};
-use holdfast_shard_api::history::list_rows::List;
 
 use crate::services::NodeServices;
 

@@ -11,6 +11,8 @@ use holdfast_config::center::{Center, Person};
 use holdfast_config_store::former::Wanted;
 use holdfast_config_store::{guard, versions};
 use holdfast_domain::agent::event::AgentEvent;
+use holdfast_history::list_rows::List;
+use holdfast_history::{agent_days, threads};
 use holdfast_runtime::watch;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
 use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
@@ -23,8 +25,6 @@ use holdfast_shard_api::api::{
     ApplyError, BoxFuture, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError,
     SessionRouter, StaffRouter,
 };
-use holdfast_shard_api::history::list_rows::List;
-use holdfast_shard_api::history::{agent_days, threads};
 use holdfast_store::contacts::ContactReader;
 
 use super::absent_assignees::AbsentAssignees;

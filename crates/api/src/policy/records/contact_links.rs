@@ -8,9 +8,9 @@ use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{Policy, limits};
 use holdfast_domain::session::Head;
+use holdfast_history::records::matches as record_matches;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use holdfast_shard_api::history::records::matches as record_matches;
 use holdfast_store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 
 use super::scan::readable;

@@ -13,12 +13,12 @@ use holdfast_audit::Class;
 use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::DeadlineKind;
+use holdfast_history::records::matches as record_matches;
 use holdfast_indexer::{Key, Kind, Search};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::{Excerpts, Query, Request};
 use holdfast_shard_api::api::background::Scan;
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use holdfast_shard_api::history::records::matches as record_matches;
 
 use self::by_contact::{TextQuery, linked_conversations};
 use self::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};

@@ -242,8 +242,7 @@ impl Import<'_> {
     async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), Failure> {
         let who = Principal::of(Actor::System);
         let id = MessageId(format!("import-{}", redaction.seq));
-        holdfast_shard_api::history::redaction::unlist_redacted(&*self.records.router, session, &redaction)
-            .await?;
+        holdfast_history::redaction::unlist_redacted(&*self.records.router, session, &redaction).await?;
         let act = Act::Redact { redaction, audience: Audience::Nobody };
         self.records.router.ask(who, session, ActRequest { by: Actor::System, id, after: None, act }).await?;
         Ok(())

@@ -14,7 +14,7 @@ use crate::api::BoxFuture;
 pub type ScanPage = Arc<[Event]>;
 
 /// Reads the page that follows a seq.
-pub(crate) type ReadPage = Arc<dyn Fn(Seq) -> BoxFuture<Result<ScanPage, SourceError>> + Send + Sync>;
+pub type ReadPage = Arc<dyn Fn(Seq) -> BoxFuture<Result<ScanPage, SourceError>> + Send + Sync>;
 
 /// The state of a conversation, and any number of passes over the events that produced it, with redactions
 /// applied. A small conversation is held in memory, so that its passes cost no reads.
@@ -33,7 +33,8 @@ impl Scan {
         Self::in_memory(journal.replay(id), journal)
     }
 
-    pub(crate) fn in_memory(state: Session, journal: Journal<Event>) -> Self {
+    /// Scans a journal that is already loaded.
+    pub fn in_memory(state: Session, journal: Journal<Event>) -> Self {
         let events = ScanPage::from(journal.events);
         let read: ReadPage = Arc::new(move |_| Box::pin(std::future::ready(Ok(events.clone()))));
         Self { state, is_archived: journal.is_archived, read }

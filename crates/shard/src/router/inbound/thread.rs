@@ -10,10 +10,10 @@ use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_history::threads::successor;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError};
-use holdfast_shard_api::history::threads::successor;
 use holdfast_store::addresses::{AddressRows, Latest};
 use holdfast_store::erasure::message_ids;
 

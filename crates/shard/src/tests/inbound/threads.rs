@@ -264,7 +264,7 @@ fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
 
         inbox.clock.advance(1_000);
         let second = stored(inbox.send("wa", "m2", text("new")).await);
-        assert_eq!(second, holdfast_shard_api::history::threads::successor(&inbox.hasher(), first));
+        assert_eq!(second, holdfast_history::threads::successor(&inbox.hasher(), first));
         assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
         assert_eq!(stored(inbox.send("wa", "m3", text("more")).await), second);
         assert_eq!(inbox.texts(second).await, ["new", "more"]);

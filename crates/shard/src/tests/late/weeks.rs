@@ -10,9 +10,9 @@ use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntr
 use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::event::{EventKind, Park, Pull, UnparkReason};
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_history::workbins;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, capacity};
-use holdfast_shard_api::history::workbins;
 use holdfast_store::reading;
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::{Batch, Mutation, Rows as _, Slice, Table};

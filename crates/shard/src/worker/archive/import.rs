@@ -6,14 +6,14 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::stored::decode_head;
+use holdfast_history::reading::{self, Opened};
+use holdfast_history::records::{index_names, month};
+use holdfast_history::{threads, workbins};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::import::{
     RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
 };
-use holdfast_shard_api::history::reading::{self, Opened};
-use holdfast_shard_api::history::records::{index_names, month};
-use holdfast_shard_api::history::{threads, workbins};
 use holdfast_store::journal::keys;
 use holdfast_store::journal::record::{self, RecordHead, part_key};
 use holdfast_store::reading::PartitionRows;

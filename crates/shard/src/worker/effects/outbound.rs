@@ -12,8 +12,8 @@ use holdfast_domain::session::input::Act;
 use holdfast_domain::session::outbound::{EndedAction, EntryKind, OutboundRequest, TranscriptEntry};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{OutboundId, Session};
+use holdfast_history::reading;
 use holdfast_shard_api::api::outbound::{Answer, Request};
-use holdfast_shard_api::history::reading;
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 

@@ -6,8 +6,8 @@ use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_domain::session::event::{Actor, Correction, FollowUpResolved, LinkKind, Linked};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Session, return_wait};
+use holdfast_history::related::Relation;
 use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::history::related::Relation;
 
 use crate::services::NodeServices;
 use crate::worker::Worker;

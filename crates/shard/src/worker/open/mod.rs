@@ -8,7 +8,7 @@ use futures_util::future::Either;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_config_store::former::Wanted;
-use holdfast_shard_api::history::reading::{self, HeldBefore, Opened};
+use holdfast_history::reading::{self, HeldBefore, Opened};
 use holdfast_store::journal::adopt::{Read, Verdict, adopt};
 use holdfast_store::journal::claim;
 use holdfast_store::journal::window::{Part, Window};

@@ -1,9 +1,9 @@
 //! Tells a background consumer which rows of a journal are published, so that it can read them itself. The
 //! request does not count as use of the journal.
 
+use holdfast_history::journals::chain_up_to;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::PublishedQuery;
-use holdfast_shard_api::history::journals::chain_up_to;
 use holdfast_store::journal::epoch_start::Chain;
 
 use crate::worker::journal::{Journals, OpenJournal};

@@ -5,9 +5,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use holdfast_base::types::{Invitation, Seq, SessionId};
 use holdfast_domain::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
 use holdfast_domain::agent::{AgentDraft, AgentReceipt, AgentRejection};
+use holdfast_history::reading::HeldBefore;
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToMatchmaker};
 use holdfast_shard_api::api::{Delivery, Receipt, RequestError};
-use holdfast_shard_api::history::reading::HeldBefore;
 use holdfast_store::journal::ids::{IdLookup, hash};
 
 use crate::worker::Worker;

@@ -9,10 +9,10 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_domain::session::{NextSend, Phase, Session};
+use holdfast_history::channel_ids::ChannelIds;
+use holdfast_history::reading;
 use holdfast_shard_api::api::messages::Reply;
 use holdfast_shard_api::api::{Receipt, RequestError};
-use holdfast_shard_api::history::channel_ids::ChannelIds;
-use holdfast_shard_api::history::reading;
 use holdfast_store::journal::Epoch;
 use holdfast_store::journal::ids::IdLookup;
 use holdfast_store::rows::ReadError;

@@ -19,9 +19,9 @@ use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Pull};
 use holdfast_domain::session::input::{Act, ActRequest, FromAgent, Input};
 use holdfast_domain::session::{Decision, DecisionContext, Draft, Phase, Rejection, Session};
+use holdfast_history::idempotency;
 use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
-use holdfast_shard_api::history::idempotency;
 use holdfast_store::journal::ids::{IdLookup, hash};
 use holdfast_store::rows::WriteRejection;
 

@@ -15,12 +15,12 @@ use holdfast_base::limits::PAGE_RECORDS;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::RecordState;
+use holdfast_history::record_pages::is_cursor;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_outbound::json::responses::session::{RecordHead, Transcript};
 use holdfast_search::Hit;
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
-use holdfast_shard_api::history::record_pages::is_cursor;
 use holdfast_store::contacts::HistoryCursor;
 use holdfast_text::normalize::fold;
 

@@ -3,12 +3,12 @@
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_domain::session::{Head, Rejection};
+use holdfast_history::journals::{self, Unarchived};
+use holdfast_history::records::{erase_attribute_rows, month, shared_index_names};
+use holdfast_history::{claims, threads, workbins};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::api::background::erasure::ErasureRequest;
-use holdfast_shard_api::history::journals::{self, Unarchived};
-use holdfast_shard_api::history::records::{erase_attribute_rows, month, shared_index_names};
-use holdfast_shard_api::history::{claims, threads, workbins};
 use holdfast_store::addresses::AddressBook;
 use holdfast_store::changes::{self, Change, ChangeState, Subject};
 use holdfast_store::erasure::{Inventory, Marker, Stub, message_ids};

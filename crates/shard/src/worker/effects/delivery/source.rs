@@ -10,8 +10,8 @@ use holdfast_base::types::{JournalId, PartyId, Seq};
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{Reader, Session};
+use holdfast_history::reading;
 use holdfast_shard_api::api::messaging::delivery::{Author, Deferral, Outcome};
-use holdfast_shard_api::history::reading;
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 

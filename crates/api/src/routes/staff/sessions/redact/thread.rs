@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::event::{CharRange, EventKind};
 use holdfast_domain::session::redaction::Inheritable;
+use holdfast_history::related::Relation;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Receipt;
-use holdfast_shard_api::history::related::Relation;
 
 use super::{Redactor, Selection, find_event};
 use crate::policy::Redactable;

@@ -6,7 +6,7 @@ use holdfast_domain::contact::Identifier;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::{Mutation, ReadError, Rows};
 
-use super::hashed_rows::HashedSet;
+use crate::hashed_rows::HashedSet;
 
 fn sessions_of(term: [u8; 16]) -> HashedSet {
     HashedSet::new("claimed by", term)

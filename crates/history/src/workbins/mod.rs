@@ -16,16 +16,16 @@ use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time, WorkbinEntry};
 use holdfast_domain::session::{FollowUp, Head, Rejection};
 use holdfast_runtime::Runtime;
+use holdfast_shard_api::api::backlog::UnitBacklog;
+use holdfast_shard_api::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
+use holdfast_shard_api::api::{RecordPage, RequestError};
 use holdfast_store::contacts::ContactReader;
 use holdfast_store::rows::{Mutation, ReadError, Rows};
 use parking_lot::Mutex;
 
 pub use self::hints::Hint;
-use super::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
-use super::recent_reads::RecentReads;
-use crate::api::backlog::UnitBacklog;
-use crate::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
-use crate::api::{RecordPage, RequestError};
+use crate::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
+use crate::recent_reads::RecentReads;
 
 /// A workbin is read from this many milliseconds in the past. Older entries have woken, and only their
 /// tombstones remain.

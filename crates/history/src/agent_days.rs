@@ -11,7 +11,7 @@ use holdfast_store::journal::adopt::{Read, Verdict, adopt};
 use holdfast_store::reading::Proof;
 use holdfast_store::rows::{ReadError, Rows};
 
-use super::reading::{self, Opened, record_part};
+use crate::reading::{self, Opened, record_part};
 
 /// The most days that are searched, counted back from the current one.
 const DAYS_MAX: usize = 5_000;

@@ -4,6 +4,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::Decoded;
 use holdfast_base::types::{JournalId, Seq};
+use holdfast_shard_api::api::background::SourceError;
 use holdfast_store::journal::adopt::{Verdict, adopt, epoch_of};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::journal::record::{RecordHead, part_key, read_part};
@@ -11,8 +12,6 @@ use holdfast_store::journal::row::Stored;
 use holdfast_store::journal::{Epoch, keys};
 use holdfast_store::reading::{self, PartitionRows};
 use holdfast_store::rows::{Rows, Table};
-
-use crate::api::background::SourceError;
 
 /// The most stored bytes of a journal that is collected in memory. A scan has no limit.
 const JOURNAL_BYTES_MAX: usize = 32 << 20;

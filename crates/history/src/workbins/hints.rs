@@ -3,10 +3,10 @@
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_domain::session::{Head, Mark};
+use holdfast_shard_api::api::parking::UnitList;
 use holdfast_store::rows::Mutation;
 
-use crate::api::parking::UnitList;
-use crate::history::list_rows::{Key, List};
+use crate::list_rows::{Key, List};
 
 /// A row of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]

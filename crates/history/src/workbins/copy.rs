@@ -10,7 +10,7 @@ use holdfast_store::reading::PartitionRows;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Table};
 
 use super::{Hint, ListReader};
-use crate::history::list_rows::{List, put};
+use crate::list_rows::{List, put};
 
 const MARKERS: &str = "parked\0copied";
 

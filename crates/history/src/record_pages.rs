@@ -9,16 +9,16 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_runtime::Runtime;
+use holdfast_shard_api::api::background::RecordFilter;
+use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery};
 use holdfast_store::contacts::ContactReader;
 use holdfast_store::journal::record::{index_key, index_partition, parse_index_key};
 use holdfast_store::monthly::{self, ListPage};
 use holdfast_store::rows::{ReadError, Row, Rows, Slice, Table};
 use jiff::civil::Date;
 
-use super::first_month::FirstMonth;
-use super::records::{FIRST_RECORD, clear_list, date, matches, undelivered_list};
-use crate::api::background::RecordFilter;
-use crate::api::{Principal, RecordPage, RecordQuery};
+use crate::first_month::FirstMonth;
+use crate::records::{FIRST_RECORD, clear_list, date, matches, undelivered_list};
 
 /// The heads that are read at once. A page of the default size takes one round trip.
 const CONCURRENT_HEADS: usize = 64;

@@ -9,8 +9,8 @@ use holdfast_store::journal::record::index_partition;
 use holdfast_store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use parking_lot::Mutex;
 
-use super::recent_reads::RecentReads;
-use super::records::{FIRST_RECORD, month, next_month};
+use crate::recent_reads::RecentReads;
+use crate::records::{FIRST_RECORD, month, next_month};
 
 const PARTITION: Bytes = Bytes::from_static(b"first-day");
 

@@ -6,6 +6,7 @@ use futures_util::future::try_join_all;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState, Undelivered};
+use holdfast_shard_api::api::{Principal, RecordQuery};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::erasure::ERASED;
 use holdfast_store::journal::record::{self, index_key, index_partition};
@@ -14,8 +15,6 @@ use holdfast_store::rows::{Mutation, ReadError, Rows};
 use holdfast_text::normalize::fold;
 use jiff::Timestamp;
 use jiff::civil::Date;
-
-use crate::api::{Principal, RecordQuery};
 
 /// The start of January 2020. Record indexes have one partition per month, and January 2020 is the earliest.
 /// An older imported record is listed in that partition, but keeps its real start time.

@@ -7,11 +7,11 @@ use std::sync::Arc;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
+use holdfast_shard_api::api::{BoxFuture, RequestError};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use holdfast_store::rows::{ReadError, Rows};
 
-use super::threads::following;
-use crate::api::{BoxFuture, RequestError};
+use crate::threads::following;
 
 /// The most conversations that one call returns.
 pub const RELATED_MAX: usize = 10_000;

@@ -7,13 +7,13 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::WorkbinId;
 use holdfast_config::center::Center;
+use holdfast_shard_api::api::parking::{ListCounts, Paging, Selection, UnitList};
+use holdfast_shard_api::api::{RecordPage, RequestError};
 use holdfast_store::rows::ReadError;
 
 use super::hints::{Hint, Label};
 use super::{COUNT_AGE, ListReader, PAGE_AGE, bounds};
-use crate::api::parking::{ListCounts, Paging, Selection, UnitList};
-use crate::api::{RecordPage, RequestError};
-use crate::history::list_rows::{Filter, Key, List, Wanted};
+use crate::list_rows::{Filter, Key, List, Wanted};
 
 /// The most rows of one list that are counted.
 const ROWS_COUNTED: usize = 25_000;
@@ -22,21 +22,19 @@ const AGE_PER_ROW: u64 = 2;
 /// Milliseconds for which a unit without the inbox is known to have no conversations left in it.
 const UNUSED_AGE: u64 = 600_000;
 
-impl Selection {
-    fn matches(&self, center: &Center, unit: &str, value: &[u8]) -> bool {
-        let Label { is_inbox, queue, agent, .. } = Label::parse(value);
-        let is_in_team = |queues: &Vec<String>| {
-            center.team_queue(unit, queue, agent.as_ref()).is_none_or(|it| queues.iter().any(|own| own == it))
-        };
-        let is_private = !is_inbox
-            && self.reader.as_ref().zip(agent.as_ref()).is_some_and(|(reader, owner)| {
-                reader != owner && center.has_workbin(&WorkbinId::Agent(owner.clone()), unit)
-            });
-        !is_private
-            && (self.queue.is_none() || self.queue.as_deref() == queue)
-            && (self.agent.is_none() || self.agent == agent)
-            && self.team.as_ref().is_none_or(is_in_team)
-    }
+fn is_selected(selection: &Selection, center: &Center, unit: &str, value: &[u8]) -> bool {
+    let Label { is_inbox, queue, agent, .. } = Label::parse(value);
+    let is_in_team = |queues: &Vec<String>| {
+        center.team_queue(unit, queue, agent.as_ref()).is_none_or(|it| queues.iter().any(|own| own == it))
+    };
+    let is_private = !is_inbox
+        && selection.reader.as_ref().zip(agent.as_ref()).is_some_and(|(reader, owner)| {
+            reader != owner && center.has_workbin(&WorkbinId::Agent(owner.clone()), unit)
+        });
+    !is_private
+        && (selection.queue.is_none() || selection.queue.as_deref() == queue)
+        && (selection.agent.is_none() || selection.agent == agent)
+        && selection.team.as_ref().is_none_or(is_in_team)
 }
 
 impl ListReader {
@@ -61,7 +59,7 @@ impl ListReader {
             let mut page = self.merge(listed, &selection.units, limit, stopped).await?;
             page.heads.retain(|(_, head)| {
                 let hint = Hint::of(head).into_iter().find(|hint| !hint.list.is_personal());
-                hint.is_some_and(|hint| selection.matches(center, &head.unit, &hint.label))
+                hint.is_some_and(|hint| is_selected(selection, center, &head.unit, &hint.label))
             });
             Ok::<_, ReadError>(page)
         };
@@ -85,7 +83,7 @@ impl ListReader {
         limit: usize,
     ) -> Result<((List, Vec<Key>), Option<Key>), ReadError> {
         let list = List::Unit(list, unit.to_owned());
-        let matches: Filter<'_> = &|value: &[u8]| selection.matches(center, unit, value);
+        let matches: Filter<'_> = &|value: &[u8]| is_selected(selection, center, unit, value);
         let is_filtered = *selection != Selection { units: selection.units.clone(), ..Selection::default() };
         let from = self.resume(&list, after);
         let filter = is_filtered.then_some(matches);

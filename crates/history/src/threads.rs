@@ -11,14 +11,14 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection, Session, email};
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::request::{FirstMessage, Request, Response};
+use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RecordPage, RequestError, Summary};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use holdfast_store::journal::record;
 use holdfast_store::rows::{Mutation, ReadError, Rows, Slice, Table};
 
-use super::workbins::BAD_CURSOR;
-use crate::api::parking::Paging;
-use crate::api::request::{FirstMessage, Request, Response};
-use crate::api::{BoxFuture, Principal, Receipt, RecordPage, RequestError, Summary};
+use crate::workbins::BAD_CURSOR;
 
 /// The most closed or erased conversations that one request skips.
 const SKIPPED_MAX: usize = 256;

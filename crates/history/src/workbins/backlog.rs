@@ -6,12 +6,12 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
+use holdfast_shard_api::api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
+use holdfast_shard_api::api::parking::UnitList;
 use holdfast_store::rows::ReadError;
 
 use super::{COUNT_AGE, ListReader};
-use crate::api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
-use crate::api::parking::UnitList;
-use crate::history::list_rows::{List, Wanted};
+use crate::list_rows::{List, Wanted};
 
 /// The most heads that are read for one list.
 const HEADS_MAX: usize = 10_000;

@@ -15,11 +15,10 @@ use futures_util::FutureExt as _;
 use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, SessionId, Time, WorkbinId};
+use holdfast_shard_api::api::parking::UnitList;
 use holdfast_store::reading::PartitionRows;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
-
-use crate::api::parking::UnitList;
 
 /// The partitions of a group's workbin, in total or per day. Part of the storage format.
 const GROUP_PARTS: u8 = 16;

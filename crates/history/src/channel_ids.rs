@@ -10,7 +10,7 @@ use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows};
 
-use super::reading::{contains, event, record_part};
+use crate::reading::{contains, event, record_part};
 
 /// The two ids that a channel event is looked up by, and the events that have them.
 #[derive(Debug, Default)]

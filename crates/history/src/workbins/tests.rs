@@ -128,7 +128,7 @@ async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
         let dated = rows(head.id, (None, entry.as_ref()), Time(0));
         let (list, key) = super::workbin_row(head.id, entry.as_ref().unwrap());
         let Mutation::Delete { partition, clustering, .. } = list.delete(key, false) else { unreachable!() };
-        let undated = vec![crate::history::list_rows::put(partition, clustering, vec![1].into())];
+        let undated = vec![crate::list_rows::put(partition, clustering, vec![1].into())];
         let layouts = [undated.clone(), dated.clone(), [undated, dated].concat()];
         world.put(&head, layouts[usize::from(number % 3)].clone()).await;
     }

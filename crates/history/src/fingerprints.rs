@@ -8,11 +8,11 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
+use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
 
-use super::hashed_rows::HashedSet;
-use crate::api::StaffRouter;
+use crate::hashed_rows::HashedSet;
 
 /// Shorter texts would match by chance.
 const CHARS_MIN: usize = 3;

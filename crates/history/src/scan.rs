@@ -8,13 +8,13 @@ use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored::decode_event;
+use holdfast_shard_api::api::background::scan::ReadPage;
+use holdfast_shard_api::api::background::{Journal, Scan, ScanPage, SourceError};
 use holdfast_store::reading::{Proof, proof};
 use holdfast_store::rows::Rows;
 
-use super::journals::{Location, Sink, decoded};
-use super::reading;
-use crate::api::background::scan::ReadPage;
-use crate::api::background::{Journal, Scan, ScanPage, SourceError};
+use crate::journals::{Location, Sink, decoded};
+use crate::reading;
 
 /// The memory up to which a conversation's events are kept after the first pass.
 const KEPT_BYTES: usize = 2 << 20;

@@ -5,13 +5,13 @@ use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::session::event::{Event, HtmlOmitted, MessageRedacted};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored;
+use holdfast_shard_api::api::{RequestError, StaffRouter};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::record::{RecordHead, rewrite_part};
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows};
 
-use super::reading::record_part;
-use super::records::erase_attribute_rows;
-use crate::api::{RequestError, StaffRouter};
+use crate::reading::record_part;
+use crate::records::erase_attribute_rows;
 
 /// The bytes of event `seq` in a record.
 #[must_use]
