@@ -11,8 +11,8 @@ use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::stored;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{
     BoxFuture, Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter,
 };
 use parking_lot::Mutex;

@@ -11,7 +11,7 @@ use holdfast::node::lifecycle::Lifecycle;
 use holdfast_api::auth::creations::Bounds;
 use holdfast_api::auth::token::Signer;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::{BoxFuture, SessionRouter};
+use holdfast_shard_api::{BoxFuture, SessionRouter};
 
 use crate::insert::Insert;
 use crate::router::Floor;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use axum::Router;
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 

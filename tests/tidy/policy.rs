@@ -4,7 +4,7 @@ use holdfast_api::policy::{Permission, Reach, Rights};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, StaffRole};
 use holdfast_domain::session::event::Actor;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use super::tree::{Tree, expect_none};
 

@@ -34,7 +34,7 @@ use std::sync::Arc;
 
 use axum::{Extension, Router, middleware};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 use self::http::Surface;
 pub use self::policy::{ApiState, Audit, AuditLine};

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
 use crate::accounts::{ATTEMPTS, CONTENDED, unreadable};

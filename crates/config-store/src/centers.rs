@@ -9,7 +9,7 @@ use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
 use holdfast_config::center::{Center, Grant, Person, Queue, SecretFiles, Service};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::Document;
+use holdfast_shard_api::Document;
 use holdfast_text::masking::Masks;
 use parking_lot::Mutex;
 

@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 use holdfast_config::center::version::text_hash;
-use holdfast_shard_api::api::{Document, RequestError};
+use holdfast_shard_api::{Document, RequestError};
 use holdfast_store::journal::keys::number;
 use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
 

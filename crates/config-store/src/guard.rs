@@ -7,7 +7,7 @@ use holdfast_base::limits::PROBLEMS_MAX;
 use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::centers::Centers;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use holdfast_base::limits;
 use holdfast_ownership::{Command, Map, State};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::ownership::OwnershipLog;
 
 /// Raises the storage level of a cluster.
 #[derive(Clone)]

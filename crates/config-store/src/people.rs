@@ -6,7 +6,7 @@ use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Person;
 use holdfast_domain::stored::{decode_person, encode_person};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::journal::keys::number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table, WriteError};

@@ -1,7 +1,7 @@
 //! Stores and loads the standard (canned) responses. All responses form one text. The text is versioned
 //! separately from the configuration, with one row per version. The caller validates the text.
 
-use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::centers::Centers;

@@ -8,7 +8,7 @@ use holdfast_config::center::level::{self, FLOOR};
 use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
 use holdfast_config::center::{Origin, SecretFiles};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::centers::Centers;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
 

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::Decoded;
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::journal::adopt::{Verdict, adopt, epoch_of};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::journal::record::{RecordHead, part_key, read_part};

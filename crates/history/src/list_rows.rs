@@ -15,7 +15,7 @@ use futures_util::FutureExt as _;
 use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, SessionId, Time, WorkbinId};
-use holdfast_shard_api::api::parking::UnitList;
+use holdfast_shard_api::parking::UnitList;
 use holdfast_store::reading::PartitionRows;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;

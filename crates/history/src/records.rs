@@ -6,7 +6,7 @@ use futures_util::future::try_join_all;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState, Undelivered};
-use holdfast_shard_api::api::{Principal, RecordQuery};
+use holdfast_shard_api::{Principal, RecordQuery};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::erasure::ERASED;
 use holdfast_store::journal::record::{self, index_key, index_partition};

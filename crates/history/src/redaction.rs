@@ -5,7 +5,7 @@ use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::session::event::{Event, HtmlOmitted, MessageRedacted};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored;
-use holdfast_shard_api::api::{RequestError, StaffRouter};
+use holdfast_shard_api::{RequestError, StaffRouter};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::record::{RecordHead, rewrite_part};
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows};

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::{BoxFuture, RequestError};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use holdfast_store::rows::{ReadError, Rows};
 

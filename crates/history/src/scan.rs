@@ -8,8 +8,8 @@ use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored::decode_event;
-use holdfast_shard_api::api::background::scan::ReadPage;
-use holdfast_shard_api::api::background::{Journal, Scan, ScanPage, SourceError};
+use holdfast_shard_api::background::scan::ReadPage;
+use holdfast_shard_api::background::{Journal, Scan, ScanPage, SourceError};
 use holdfast_store::reading::{Proof, proof};
 use holdfast_store::rows::Rows;
 

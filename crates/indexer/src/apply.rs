@@ -7,7 +7,7 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::Item;
 use holdfast_search::{Document, Id, IndexError, Writer};
-use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::{Change, ChangeState, Listed, Subject};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use parking_lot::Mutex;

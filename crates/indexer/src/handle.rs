@@ -10,8 +10,8 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::session::RecordState;
 use holdfast_runtime::{Runtime, oneshot, watch};
 use holdfast_search::{Cipher, Index, IndexError, Page, Request};
-use holdfast_shard_api::api::background::{JournalSource, RecordFilter};
-use holdfast_shard_api::api::{BoxFuture, RecordQuery};
+use holdfast_shard_api::background::{JournalSource, RecordFilter};
+use holdfast_shard_api::{BoxFuture, RecordQuery};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_search::{Index, IndexError, Manifest, Opened, Replica, Writer, has_index, read_chunk};
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use serde::{Deserialize, Serialize};
 
 use crate::document::FORMAT;

@@ -6,7 +6,7 @@ use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
 use holdfast_search::{Document, Excerpts, Query};
-use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
+use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_text::masking::{self, Masks};
 
 use crate::document::{Collected, collected_document};

@@ -8,7 +8,7 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, SteadyClock, watch};
 use holdfast_search::{Index, IndexError, Writer};
-use holdfast_shard_api::api::background::JournalSource;
+use holdfast_shard_api::background::JournalSource;
 use holdfast_store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::rows::ReadError;
 

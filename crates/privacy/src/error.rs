@@ -1,7 +1,7 @@
 //! The errors of this crate.
 
 use holdfast_history::related::{RELATED_MAX, RelatedError};
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::rows::{ReadError, WriteError};
 
 /// Why an operation failed. Only [`Self::Unavailable`] leaves its outcome unknown.

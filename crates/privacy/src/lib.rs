@@ -45,7 +45,7 @@ pub use hold_list::HoldCache;
 // `#[derive(Row)]` refers to `crate::codec`.
 use holdfast_base::codec;
 use holdfast_base::types::Time;
-use holdfast_shard_api::api::background::JournalSource;
+use holdfast_shard_api::background::JournalSource;
 use holdfast_store::contacts::{ContactReader, Hasher};
 pub use job::{JobEvent, JobPorts, Originals, PrivacyJob};
 pub use orphaned_holds::ContactAdditions;

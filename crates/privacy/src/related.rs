@@ -6,8 +6,8 @@ use std::sync::Arc;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_history::related::{RelatedError, Relation, Relations, Relative};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::ReadError;
 

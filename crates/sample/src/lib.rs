@@ -34,7 +34,7 @@ pub use plan::Plan;
 pub use store::{Filled, Progress, fill, is_present};
 
 /// The userdata key that every generated conversation has.
-pub const SAMPLE_KEY: &str = holdfast_shard_api::api::messaging::delivery::SAMPLE_KEY;
+pub const SAMPLE_KEY: &str = holdfast_shard_api::messaging::delivery::SAMPLE_KEY;
 
 /// Why a history was not generated.
 #[derive(Debug, thiserror::Error)]

@@ -19,7 +19,7 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::{DecisionContext, Presence, Session, email};
 use holdfast_domain::stored::encode_event;
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_store::addresses::AddressBook;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::row::Stored;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_domain::stored;
-use holdfast_shard_api::api::place::shard_of_journal;
+use holdfast_shard_api::place::shard_of_journal;
 use holdfast_store::erasure::Inventory;
 use holdfast_store::journal::adopt::{Read, Verdict, adopt, epoch_of};
 use holdfast_store::journal::epoch_start::EpochStart;

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use holdfast_reports::{Day, Quarter};
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::{Mutation, Rows, Table};

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::Seq;
 use holdfast_domain::session::event::Event;
-use holdfast_shard_api::api::background::{Scan, SourceError};
+use holdfast_shard_api::background::{Scan, SourceError};
 
 use crate::aggregate::{Breakdown, Names, Tracked, Versions, tracker};
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use holdfast_base::types::SessionId;
 use holdfast_indexer::Indexer;
 use holdfast_outbound::files::{FileCopy, Files};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
 
 /// Builds the erasure ports of the node named `node`. The file store and the search index are both optional.
 pub(super) fn ports(node: &str, files: Option<Files>, indexer: Option<Indexer>) -> ErasurePorts {

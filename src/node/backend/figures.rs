@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use holdfast_cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::embedded::Stats;
 
 fn signed(value: u64) -> i64 {

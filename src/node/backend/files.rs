@@ -10,7 +10,7 @@ use holdfast_outbound::files::ledger::Ledger;
 use holdfast_outbound::files::retrying_store::RetryingStore;
 use holdfast_outbound::files::scanner::{Daemon, Scanner};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::rows::Rows;
 
 use super::super::config::{FilesAt, Settings};

@@ -8,7 +8,7 @@ use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource, text_hash};
 use holdfast_config::center::{self, Center, Origin, Source};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::{ApplyError, RequestError, StaffRouter};
+use holdfast_shard_api::{ApplyError, RequestError, StaffRouter};
 
 use super::{knowledge, sample};
 use crate::node::cli::UsageError;

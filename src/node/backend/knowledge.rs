@@ -7,7 +7,7 @@ use holdfast_knowledge::import::Importer;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::knowledge::embeddings::EmbeddingJob;
 use holdfast_outbound::outbound::knowledge::{self, Knowledge};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 const DEMO_ARTICLES: &str = include_str!("../../../config/demo-articles.jsonl");
 

@@ -40,7 +40,7 @@ use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
 use holdfast_runtime::Runtime;
 use holdfast_shard::membership::Isolated;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 use holdfast_store::rows::{BoxFuture, Rows};
 

@@ -9,7 +9,7 @@ use holdfast_base::types::{JournalId, Time};
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_privacy::api::{ErasureStatus, RetentionPass};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, PrivacyJob};
-use holdfast_shard_api::api::{BoxFuture, StaffRouter};
+use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::Finalizer;
 use holdfast_store::rows::Rows;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_outbound::decisions::{DecisionLog, StoreLog};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 const POLL: Duration = Duration::from_secs(1);
 /// A poll reads the entries of this many milliseconds. Older ones wait for the next full comparison.

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use anyhow::{Context as _, ensure};
 use holdfast_runtime::Runtime;
 use holdfast_sample::{Plan, Progress};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 use crate::node::cli::demo::{self, SampleOptions};
 use crate::node::cli::routing::progress;

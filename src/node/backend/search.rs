@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use holdfast_indexer::{Indexer, Options};
 use holdfast_search::{Replica, has_index};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 use super::cluster::peers::LinkedRelay;
 use crate::node::config::{Millis, Settings};

@@ -13,7 +13,7 @@ use axum::body::{Body, Bytes};
 use axum::http::{Request, header};
 use holdfast_base::limits::{REJECTED_UPLOAD_DRAIN, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
 
 /// How many bytes of a rejected request's body the server discards, at most, before closing the connection.

@@ -36,7 +36,7 @@ pub enum App {
     /// HTTP routes.
     Http(Router),
     /// A handler for a custom protocol on the raw connection.
-    Raw(Arc<dyn Fn(Io, SocketAddr) -> holdfast_shard_api::api::BoxFuture<()> + Send + Sync>),
+    Raw(Arc<dyn Fn(Io, SocketAddr) -> holdfast_shard_api::BoxFuture<()> + Send + Sync>),
 }
 
 /// The shutdown signals of a listener.

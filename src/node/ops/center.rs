@@ -11,7 +11,7 @@ use holdfast_api::routes::admin::audit::{ACCOUNT_CHANGE, account_changes};
 use holdfast_audit::{Class, Outcome};
 use holdfast_config::center::version::{Force, Provenance};
 use holdfast_outbound::json::responses::NewVersion;
-use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 

@@ -34,7 +34,7 @@ use holdfast_base::limits;
 use holdfast_outbound::files::Files;
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 pub use problem::Problem;
 use tower::ServiceExt as _;
 use utoipa::PartialSchema as _;

@@ -13,7 +13,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_outbound::json::time::{self, Moment};
-use holdfast_shard_api::api::{Principal, RecordQuery, RequestError, StaffRouter};
+use holdfast_shard_api::{Principal, RecordQuery, RequestError, StaffRouter};
 
 use super::super::logs::audit;
 use super::admin::admin;

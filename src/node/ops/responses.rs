@@ -11,7 +11,7 @@ use holdfast_api::responses::{read_change, read_stored, removal_warning};
 use holdfast_base::limits;
 use holdfast_outbound::json::errors::Code;
 use holdfast_outbound::json::responses::NewVersion;
-use holdfast_shard_api::api::{ApplyError, RequestError};
+use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 

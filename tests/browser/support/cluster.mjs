@@ -144,7 +144,7 @@ export class Cluster {
     return this.nodes.find(({ name }) => name === owner);
   }
 
-  /** Places a session id, or the word "contacts", as `crates/shard-api/src/api/place.rs` does. */
+  /** Places a session id, or the word "contacts", as `crates/shard-api/src/place.rs` does. */
   async ownerOf(key) {
     if (this.nodes.length === 1) return this.nodes[0];
     const bytes = key === "contacts" ? Buffer.from(key) : Buffer.from(key.replaceAll("-", ""), "hex");

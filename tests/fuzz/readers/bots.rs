@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_outbound::outbound::Failure;
 use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
 use holdfast_outbound::outbound::mcp::response::EventStream;
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 
 use super::Reader;
 

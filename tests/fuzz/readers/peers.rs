@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_shard::router::{StreamFrame, StreamOpen};
-use holdfast_shard_api::api::overview::SessionFilter;
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::overview::SessionFilter;
+use holdfast_shard_api::request::Request;
 use holdfast_shard_api::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
 
 use super::{Reader, same};

@@ -9,7 +9,7 @@ use holdfast_api::http::address::Proxies;
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::{LocalSettings, Options, Shards};
-use holdfast_shard_api::api::outbound::NoOutbound;
+use holdfast_shard_api::outbound::NoOutbound;
 use holdfast_store::rows::{Rows, embedded};
 use tempfile::TempDir;
 

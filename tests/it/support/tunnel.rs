@@ -6,7 +6,7 @@ use axum::Router;
 use axum::extract::Request;
 use axum::response::Response;
 use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 

@@ -16,7 +16,7 @@ use holdfast_outbound::json::acts::{self, ActBody, Write};
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::{Principal, RequestError};
 
 use super::email::OrEmail;
 use super::lookup::resolve_target;

@@ -5,7 +5,7 @@ use holdfast_config::center::{Center, meant};
 use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, Target};
 use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 use holdfast_text::normalize::hint;
 
 /// Replaces the target of a transfer, consult or mention by its configured name.

@@ -8,7 +8,7 @@ use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::Written;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use crate::http::meter::Sent;
 use crate::policy::ApiState;

@@ -5,7 +5,7 @@ use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::acts;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use crate::policy::{ApiState, Permission, Rights};
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::MAILBOX_PLACES;
 use holdfast_runtime::mpsc;
-use holdfast_shard_api::api::{Delivery, Mailbox, MailboxMeter};
+use holdfast_shard_api::{Delivery, Mailbox, MailboxMeter};
 
 use super::paging::event_bytes;
 use super::unread::{self, Charge};

@@ -3,7 +3,7 @@
 use holdfast_base::limits::PAGE_BYTES;
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::stored::encode_event;
-use holdfast_shard_api::api::EventPage;
+use holdfast_shard_api::EventPage;
 
 use super::unread;
 

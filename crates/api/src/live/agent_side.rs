@@ -12,7 +12,7 @@ use holdfast_outbound::json::frames::{
     AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
 };
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::{AgentSummary, EventPage, Summary};
+use holdfast_shard_api::{AgentSummary, EventPage, Summary};
 
 /// The maximum number of alerts that a socket remembers in order to suppress duplicates.
 const ALERTS_MAX: usize = 256;

@@ -19,7 +19,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
-use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal};
+use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Principal};
 
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};

@@ -14,7 +14,7 @@ use holdfast_outbound::json::frames::{
 };
 use holdfast_outbound::json::responses::{Shown, Written};
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
+use holdfast_shard_api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
 
 use super::agent_side::{Follows, OfferedSession, offer};
 use super::connection::{Connection, ShutdownStage};

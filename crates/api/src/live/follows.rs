@@ -15,8 +15,8 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::AgentSummary;
-use holdfast_shard_api::api::overview::Seen;
+use holdfast_shard_api::AgentSummary;
+use holdfast_shard_api::overview::Seen;
 use holdfast_text::normalize::fold;
 
 use super::connection::{AtWork, Connection};

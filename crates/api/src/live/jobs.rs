@@ -13,10 +13,8 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::CapacityDemand;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_runtime::{oneshot, watch};
-use holdfast_shard_api::api::overview::Seen;
-use holdfast_shard_api::api::{
-    AgentSummary, BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError,
-};
+use holdfast_shard_api::overview::Seen;
+use holdfast_shard_api::{AgentSummary, BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError};
 
 use super::agent_side::OfferedSession;
 use super::connection::AtWork;

@@ -8,7 +8,7 @@ use holdfast_base::limits::WATCHES;
 use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage};
 use holdfast_outbound::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
-use holdfast_shard_api::api::AgentSummary;
+use holdfast_shard_api::AgentSummary;
 
 use super::agent_side::{AgentSide, Follows};
 use super::watches::Subscriptions;
@@ -179,7 +179,7 @@ fn an_idle_socket_stays_small() {
         size_of::<F>()
     }
     // A mailbox preallocates space for 32 deliveries.
-    let delivery = size_of::<holdfast_shard_api::api::Delivery>();
+    let delivery = size_of::<holdfast_shard_api::Delivery>();
     assert!(delivery <= 56, "a delivery takes {delivery} bytes; expected at most 56");
     let task = future(super::connection::serve);
     assert!(task <= 1_536, "the socket's task takes {task} bytes; expected at most 1,536");

@@ -4,7 +4,7 @@ use holdfast_base::types::{MessageId, SessionId};
 use holdfast_domain::session::event::ActionCommand;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::Receipt;
 
 use super::{Caller, Permission};
 

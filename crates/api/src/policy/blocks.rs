@@ -7,7 +7,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_outbound::decisions::Decision;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::addresses::Block;
 
 use super::contacts::errors::unavailable;

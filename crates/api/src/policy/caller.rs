@@ -6,8 +6,8 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::messaging::inbound::ChannelInbox;
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::messaging::inbound::ChannelInbox;
+use holdfast_shard_api::{Principal, StaffRouter};
 
 use super::{ApiState, Permission, Rights, Staff, authenticate};
 

@@ -9,9 +9,9 @@ use holdfast_domain::contact::{
 use holdfast_domain::session::RecordState;
 use holdfast_outbound::decisions::{ContactChange, Decision, report_loss};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::background::supplied::supplied_by;
-use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::background::supplied::supplied_by;
+use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_store::contacts::{Hasher, HistoryEntry, HistoryQuery};
 use holdfast_store::rows::ReadError;
 

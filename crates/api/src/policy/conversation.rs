@@ -23,12 +23,12 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::assist::{ModelMasks, Transcript};
 use holdfast_routing::WaitReport;
 use holdfast_search::Excerpts;
-use holdfast_shard_api::api::background::erasure::Holds as _;
-use holdfast_shard_api::api::background::{Scan, SourceError};
-use holdfast_shard_api::api::contacts::erased;
-use holdfast_shard_api::api::messaging::replay::Replayed;
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
+use holdfast_shard_api::background::erasure::Holds as _;
+use holdfast_shard_api::background::{Scan, SourceError};
+use holdfast_shard_api::contacts::erased;
+use holdfast_shard_api::messaging::replay::Replayed;
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::addresses::AddressFlags;
 

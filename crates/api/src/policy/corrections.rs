@@ -11,7 +11,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_history::fingerprints::Fingerprints;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Receipt, RequestError, Summary};
+use holdfast_shard_api::{Receipt, RequestError, Summary};
 use holdfast_text::email::is_recipient;
 
 use super::contacts::contact_id_of;

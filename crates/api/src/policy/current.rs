@@ -9,7 +9,7 @@ use holdfast_config::center::Service;
 use holdfast_domain::contact::Policy;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::ApiState;

@@ -4,7 +4,7 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Rejection;
 use holdfast_mail::html::inflate;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use super::{Caller, Read};
 

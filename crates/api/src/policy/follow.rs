@@ -7,7 +7,7 @@ use holdfast_base::limits::{FLUSH_EVERY, PAGE_EVENTS};
 use holdfast_base::types::{PartyId, Seq, SessionId};
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
+use holdfast_shard_api::{Delivery, Mailbox, Principal, RequestError};
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use super::{ApiState, client_page};

@@ -10,8 +10,8 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, Session, WaitHistory};
 use holdfast_history::threads::following as thread_following;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::parking::{Paging, UnitList};
-use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
+use holdfast_shard_api::parking::{Paging, UnitList};
+use holdfast_shard_api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
 use holdfast_store::addresses::AddressFlags;
 use holdfast_store::contacts::Hasher;
 

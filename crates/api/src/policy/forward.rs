@@ -17,7 +17,7 @@ use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::bodies::{Forward, RelatedMessages};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use super::files::{self, NewFile};
 use super::{Caller, Permission, Read};

@@ -6,9 +6,9 @@ use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::overview::{SessionFilter, SessionOverview};
-use holdfast_shard_api::api::parking::{Paging, Selection, UnitList};
-use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_shard_api::overview::{SessionFilter, SessionOverview};
+use holdfast_shard_api::parking::{Paging, Selection, UnitList};
+use holdfast_shard_api::{RecordPage, RecordQuery};
 use holdfast_store::contacts::Hasher;
 
 use super::contacts::contact_id_of;

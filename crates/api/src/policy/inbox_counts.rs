@@ -6,8 +6,8 @@ use std::sync::Arc;
 use futures_util::future::try_join_all;
 use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::parking::{ListCounts, UnitList};
-use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
+use holdfast_shard_api::parking::{ListCounts, UnitList};
+use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -9,7 +9,7 @@ use holdfast_base::types::{AgentId, Role, Seq, SessionId};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, SessionInit};
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::{EventPage, Principal, RequestError};
+use holdfast_shard_api::{EventPage, Principal, RequestError};
 
 use super::ApiState;
 use super::conversation::SessionPermit;

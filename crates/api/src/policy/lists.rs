@@ -9,8 +9,8 @@ use holdfast_base::types::{AgentId, WorkbinId};
 use holdfast_config::center::{Agent, StaffRole};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::board::Board;
-use holdfast_shard_api::api::parking::Paging;
-use holdfast_shard_api::api::{Principal, RecordPage};
+use holdfast_shard_api::parking::Paging;
+use holdfast_shard_api::{Principal, RecordPage};
 
 use super::boards::today;
 use super::boards::view::{View, recent_overview};

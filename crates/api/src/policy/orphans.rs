@@ -7,8 +7,8 @@ use std::sync::Arc;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::WorkbinId;
 use holdfast_config::center::Center;
-use holdfast_shard_api::api::parking::Paging;
-use holdfast_shard_api::api::{RequestError, StaffRouter};
+use holdfast_shard_api::parking::Paging;
+use holdfast_shard_api::{RequestError, StaffRouter};
 
 use super::ApiState;
 

@@ -6,7 +6,7 @@ use axum::http::Method;
 use axum::http::request::Parts;
 use holdfast_base::limits;
 use holdfast_base::types::AgentId;
-use holdfast_shard_api::api::Mailbox;
+use holdfast_shard_api::Mailbox;
 use parking_lot::Mutex;
 
 use super::Caller;

@@ -1,7 +1,7 @@
 //! Opens the legal holds, erasure requests and retention rules. The crate `holdfast-privacy` does the work.
 
 use holdfast_privacy::Privacy;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 use super::ApiState;
 

@@ -3,7 +3,7 @@
 use holdfast_base::types::{PartyId, SessionId};
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, Summary};
+use holdfast_shard_api::{Principal, Summary};
 
 use super::ApiState;
 

@@ -10,8 +10,8 @@ use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{RecordState, Rejection, Session, WRONG_ADDRESS};
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::parking::Paging;
-use holdfast_shard_api::api::{Principal, RequestError, Summary};
+use holdfast_shard_api::parking::Paging;
+use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use holdfast_text::email::is_typo_of;
 

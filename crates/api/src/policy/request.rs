@@ -10,7 +10,7 @@ use axum::http::request::Parts;
 use holdfast_base::types::{PartyId, Seq, SessionId, Time};
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use super::ApiState;
 use super::recipient::Recipient;

@@ -11,8 +11,8 @@ use holdfast_config_store::accounts::security::{self as account_security, Accoun
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::access::{Access, Accounts};
-use holdfast_shard_api::api::{
+use holdfast_shard_api::access::{Access, Accounts};
+use holdfast_shard_api::{
     AgentSummary, ApplyError, BoxFuture, Document, Mailbox, Receipt, RequestError, StaffRouter,
 };
 

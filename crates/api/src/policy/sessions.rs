@@ -8,9 +8,9 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Actor, CapacityDemand};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_mail::credentials;
-use holdfast_shard_api::api::access::Access;
-use holdfast_shard_api::api::request::{FirstMessage, Request};
-use holdfast_shard_api::api::{
+use holdfast_shard_api::access::Access;
+use holdfast_shard_api::request::{FirstMessage, Request};
+use holdfast_shard_api::{
     BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, capacity,
 };
 

@@ -10,7 +10,7 @@ use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use super::request::{Origin, actor_name};
 use super::{ApiState, Backend};

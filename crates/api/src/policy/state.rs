@@ -18,7 +18,7 @@ use holdfast_outbound::outbound::channels::Channels;
 use holdfast_outbound::outbound::knowledge::Knowledge;
 use holdfast_privacy::HoldCache;
 use holdfast_runtime::{Runtime, oneshot, watch};
-use holdfast_shard_api::api::SessionRouter;
+use holdfast_shard_api::SessionRouter;
 use tokio_util::sync::CancellationToken;
 
 use super::boards::today::TodayCache;
@@ -86,7 +86,7 @@ pub struct ApiState {
     /// The messaging channels. Set only on a node.
     pub channels: OnceLock<Arc<Channels>>,
     /// For the work that follows a request on any listener. Set only on a node.
-    pub(crate) node_router: OnceLock<Arc<dyn holdfast_shard_api::api::StaffRouter>>,
+    pub(crate) node_router: OnceLock<Arc<dyn holdfast_shard_api::StaffRouter>>,
     pub(super) today: TodayCache,
     /// The search indexes of this node and of its peers. An edge has no indexes.
     pub indexes: Indexes,

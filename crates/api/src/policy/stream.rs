@@ -16,7 +16,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
 use holdfast_outbound::json::responses::session::PageJson;
-use holdfast_shard_api::api::{BoxFuture, EventPage, Principal, RequestError};
+use holdfast_shard_api::{BoxFuture, EventPage, Principal, RequestError};
 
 use super::access::expiry;
 use super::follow::{Follower, SessionUpdate};

@@ -15,8 +15,8 @@ use holdfast_domain::contact::scope::readable_units;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, StaffRouter, Summary};
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{Principal, StaffRouter, Summary};
 
 use super::contacts::contact_id_of;
 use super::contacts::errors::unavailable;

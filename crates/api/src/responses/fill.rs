@@ -2,7 +2,7 @@
 
 use holdfast_base::types::Role;
 use holdfast_config::center::flow::templates::{Budget, Context, TemplateError, first_name};
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 
 /// What a response may know about a session.
 #[derive(Clone, Debug, Default)]

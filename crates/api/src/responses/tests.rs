@@ -1,7 +1,7 @@
 //! Tests of parsing, searching, rendering and editing standard responses.
 
 use holdfast_config::center::templates::first_name;
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 
 use super::*;
 

@@ -22,7 +22,7 @@ use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_outbound::json::enums::SessionState;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::event::EventJson;
-use holdfast_shard_api::api::{EventPage, RequestError};
+use holdfast_shard_api::{EventPage, RequestError};
 
 use crate::http::download::StreamError;
 use crate::http::unread::{self, Charge};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
 use holdfast_domain::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party};
 use holdfast_domain::session::{Head, Phase, RecordState};
-use holdfast_shard_api::api::EventPage;
+use holdfast_shard_api::EventPage;
 use quick_xml::events::Event as XmlEvent;
 
 use super::{Format, Writer, csv};

@@ -10,11 +10,12 @@ mod workbin;
 
 use std::fmt;
 
-use crate::codec::Row;
 pub use collaboration::{ConsultMode, Via};
 pub use contact::{ContactId, Disclosure, Previous};
 pub use reservation::{Alert, InboxAlert, Invitation, Purpose, Terms};
 pub use workbin::{WorkbinEntry, WorkbinId};
+
+use crate::codec::Row;
 
 /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of the shard's owner at that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -167,7 +168,7 @@ pub enum Role {
 }
 
 /// What a journal belongs to. Its shard is a stable hash of kind and key, see
-/// `holdfast_shard_api::api::place`.
+/// `holdfast_shard_api::place`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JournalId {
     /// A conversation.

@@ -4,7 +4,7 @@
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Binding;
 use holdfast_domain::stored::access::{decode_binding, encode_binding};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
 use super::{Cell, unreadable};

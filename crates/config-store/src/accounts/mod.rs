@@ -6,7 +6,7 @@ pub mod revocations;
 pub mod security;
 
 use bytes::Bytes;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError, WriteRejection};
 
 /// The maximum number of attempts at a compare-and-set that conflicts with other nodes.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table};
 use jiff::Timestamp;

@@ -5,7 +5,7 @@ use futures_util::future::try_join_all;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_shard_api::api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
-use holdfast_shard_api::api::parking::UnitList;
+use holdfast_shard_api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
+use holdfast_shard_api::parking::UnitList;
 use holdfast_store::rows::ReadError;
 
 use super::{COUNT_AGE, ListReader};

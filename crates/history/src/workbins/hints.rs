@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_domain::session::{Head, Mark};
-use holdfast_shard_api::api::parking::UnitList;
+use holdfast_shard_api::parking::UnitList;
 use holdfast_store::rows::Mutation;
 
 use crate::list_rows::{Key, List};

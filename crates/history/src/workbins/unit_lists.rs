@@ -7,8 +7,8 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::WorkbinId;
 use holdfast_config::center::Center;
-use holdfast_shard_api::api::parking::{ListCounts, Paging, Selection, UnitList};
-use holdfast_shard_api::api::{RecordPage, RequestError};
+use holdfast_shard_api::parking::{ListCounts, Paging, Selection, UnitList};
+use holdfast_shard_api::{RecordPage, RequestError};
 use holdfast_store::rows::ReadError;
 
 use super::hints::{Hint, Label};

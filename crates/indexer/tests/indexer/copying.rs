@@ -8,8 +8,8 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_indexer::{IndexPeers, Indexer, Status};
 use holdfast_search::is_index_file;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 
 use crate::conversation::Conversation;

@@ -8,7 +8,7 @@ use holdfast_domain::contact::{EntryId, Item};
 use holdfast_domain::session::event::EventKind;
 use holdfast_indexer::{Kind, Search, Status, item_excerpts, parse_query};
 use holdfast_search::Request;
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use holdfast_store::contacts::{keys, rows};
 use holdfast_store::rows::{Mutation, Table};

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_indexer::{Kind, Status};
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 
 use crate::conversation::Conversation;

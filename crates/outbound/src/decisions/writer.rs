@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, oneshot, watch};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::{Batch, Rows};
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;

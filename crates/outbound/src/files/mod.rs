@@ -42,7 +42,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_encryption::files::FileCipher;
 use holdfast_runtime::{Runtime, oneshot};
-use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_shard_api::background::erasure::Holds;
 use ledger::Ledger;
 pub use parts::is_file_row;
 use scanner::Scanner;

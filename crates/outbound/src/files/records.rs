@@ -2,7 +2,7 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_records::server::{FileStore, RecordsError};
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 
 use super::{FileCopy, Files};
 

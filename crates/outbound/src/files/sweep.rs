@@ -12,7 +12,7 @@ use holdfast_domain::session::event::{Actor, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
+use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 
 use super::ledger::{CleanupReason, LedgerEntry};
 use super::{FileCopy, Files, FilesError};

@@ -23,9 +23,9 @@ use std::time::Duration;
 
 use futures_util::future::join;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::erasure::Eraser;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::erasure::Eraser;
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use tokio::sync::Mutex;
 
 pub use self::originals::Originals;

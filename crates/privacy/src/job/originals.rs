@@ -8,7 +8,7 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{DeliveryTarget, Event, EventKind, TargetKind};
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::addresses::{event_id, is_channel_id, message_id};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::status::Phase;

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_privacy::PrivacyError;
 use holdfast_privacy::api::{ErasureStatus, NewLegalHold};
-use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::contacts::{Backfill, rows};
 use holdfast_store::rows::Table;
 

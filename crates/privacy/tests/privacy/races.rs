@@ -14,7 +14,7 @@ use holdfast_domain::session::event::Event;
 use holdfast_privacy::api::{ErasureStatus, NewErasure, NewLegalHold};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, SourceResult};
+use holdfast_shard_api::background::{Journal, JournalSource, SourceError, SourceResult};
 use holdfast_store::rows::{
     Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
     WriteRejection,

@@ -10,7 +10,7 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_privacy::api::{RetentionEstimate, RetentionKind};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::journal::record::index_partition;
 use holdfast_store::monthly::{BUSY_AFTER, ListWriter};
 use holdfast_store::reading::Proof;

@@ -19,9 +19,9 @@ use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob, Reque
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
 use holdfast_shard::{Shards, start};
-use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
+use holdfast_shard_api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::{BoxFuture, Principal, StaffRouter};
 use holdfast_store::reading::{self, Proof};
 use holdfast_store::rows::Table;
 use holdfast_store::rows::doubles::Memory;

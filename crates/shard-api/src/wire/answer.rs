@@ -7,9 +7,9 @@ use holdfast_domain::stored::{decode_event, decode_head, encode_event, encode_he
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError};
-use crate::api::request::Response;
-use crate::api::staffing::Staffing;
-use crate::api::{EventPage, Summary};
+use crate::request::Response;
+use crate::staffing::Staffing;
+use crate::{EventPage, Summary};
 
 /// The kinds that [`Response`] does not read.
 const PAGE: u64 = 2;

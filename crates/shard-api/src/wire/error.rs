@@ -6,7 +6,7 @@ use holdfast_domain::session::Rejection;
 use holdfast_store::journal::Epoch;
 
 use super::{Fields, KIND, Writer};
-use crate::api::RequestError;
+use crate::RequestError;
 
 /// Why a request to another node failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

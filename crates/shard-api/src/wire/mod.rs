@@ -17,18 +17,16 @@ mod stream;
 mod tests;
 
 pub use answer::Answer;
+use bytes::Bytes;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
-pub use feed::{Feed, OwnerTable};
-pub use feed::{decode_rotated_keys, encode_rotated_keys};
+pub use feed::{Feed, OwnerTable, decode_rotated_keys, encode_rotated_keys};
+use holdfast_base::codec::{Decoded, Peer};
 pub use note::PeerNote;
 pub use stream::{FromOwner, Open, ToOwner};
 
-use bytes::Bytes;
-use holdfast_base::codec::{Decoded, Peer};
-
-use crate::api::overview::SessionFilter;
-use crate::api::request::Request;
+use crate::overview::SessionFilter;
+use crate::request::Request;
 
 type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
 type Writer<'a> = holdfast_base::codec::Writer<'a, Peer>;

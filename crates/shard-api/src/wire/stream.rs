@@ -13,7 +13,7 @@ use holdfast_domain::stored::{decode_agent_event, decode_event, encode_agent_eve
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError, Writer};
-use crate::api::{Delivery, Original, Principal, Receipt, RequestError};
+use crate::{Delivery, Original, Principal, Receipt, RequestError};
 
 /// The kinds of [`FromOwner`] whose content is a body.
 const EVENT: u64 = 3;
@@ -37,13 +37,13 @@ pub enum Open {
 #[peer(tag = 1)]
 #[expect(clippy::large_enum_variant, reason = "nearly every message is a `Submit`")]
 pub enum ToOwner {
-    /// [`crate::api::SessionRouter::submit`], as the principal that opened the stream.
+    /// [`crate::SessionRouter::submit`], as the principal that opened the stream.
     #[peer(1)]
     Submit { #[peer(7)] tag: u64, #[peer(8)] request: ActRequest },
-    /// [`crate::api::SessionRouter::detach`].
+    /// [`crate::SessionRouter::detach`].
     #[peer(2)]
     Detach,
-    /// [`crate::api::SessionRouter::attach`]. An agent's stream always starts at the current state.
+    /// [`crate::SessionRouter::attach`]. An agent's stream always starts at the current state.
     #[peer(3)]
     Attach { #[peer(4)] from: Seq },
 }

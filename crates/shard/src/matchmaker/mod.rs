@@ -13,9 +13,9 @@ use holdfast_config_store::centers::Centers;
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_routing::{Ignored, Matchmaker, Proposal};
 use holdfast_runtime::{Runtime, SteadyClock, mpsc};
-use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker};
-use holdfast_shard_api::api::place;
-use holdfast_shard_api::api::queues::{QueueStats, QueueStatus};
+use holdfast_shard_api::messages::{ToAgent, ToMatchmaker};
+use holdfast_shard_api::place;
+use holdfast_shard_api::queues::{QueueStats, QueueStatus};
 
 use crate::services::local::LocalShards;
 

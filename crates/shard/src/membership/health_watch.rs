@@ -9,10 +9,10 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_ownership::{Command, Incarnation, Map, NodeName, Reason, State};
-use holdfast_shard_api::api::health::HealthReport;
-use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
-use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::health::HealthReport;
+use holdfast_shard_api::nodes::{Method, Peers, Timeout};
+use holdfast_shard_api::ownership::OwnershipLog;
+use holdfast_shard_api::request::Request;
 use holdfast_shard_api::wire::Answer;
 use tokio::sync::Notify;
 

@@ -13,10 +13,10 @@ use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_base::limits;
 use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus};
 use holdfast_runtime::{mpsc, watch};
-use holdfast_shard_api::api::nodes::{Method, Peers};
-use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{BoxFuture, place};
+use holdfast_shard_api::nodes::{Method, Peers};
+use holdfast_shard_api::ownership::OwnershipLog;
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{BoxFuture, place};
 use holdfast_store::{journal, rows};
 use tokio::sync::Notify;
 

@@ -29,8 +29,8 @@ pub use health_watch::HealthWatch;
 use holdfast_base::limits;
 use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
 use holdfast_runtime::{Runtime, mpsc, oneshot, watch};
-use holdfast_shard_api::api::nodes::{Peers, Timeout};
-use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::nodes::{Peers, Timeout};
+use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_store::rows;
 pub use owners::MapOwners;
 

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use holdfast_ownership::{Incarnation, Shard, ShardOwnership, State};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
-use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::nodes::{Owner, SharedOwners};
+use holdfast_shard_api::ownership::OwnershipLog;
 use parking_lot::RwLock;
 use tokio::sync::Notify;
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_ownership::{Answer, Command, Incarnation, Reason, Shard};
-use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_store::rows;
 
 use crate::services::NodeServices;

@@ -8,9 +8,9 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use holdfast_ownership::{Incarnation, Join, Map, Reason, State};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
-use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::nodes::{Method, Peers, Timeout};
+use holdfast_shard_api::ownership::OwnershipLog;
+use holdfast_shard_api::request::Request;
 use holdfast_store::rows::FenceKey;
 use parking_lot::Mutex;
 

@@ -7,8 +7,8 @@ use std::time::Duration;
 use futures_util::future::{Either, join_all, select};
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
-use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::nodes::{Method, Peers, Timeout};
+use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::wire::Answer;
 use holdfast_store::rows::{FenceKey, FenceState, Rows};
 

@@ -12,9 +12,9 @@ use holdfast_domain::session::Head;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_history::list_rows::List;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
-use holdfast_shard_api::api::parking::Paging;
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::parking::Paging;
+use holdfast_shard_api::{BoxFuture, RequestError};
 
 use crate::services::NodeServices;
 

@@ -8,8 +8,8 @@ use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::{Binding, Revocation};
 use holdfast_config_store::accounts::{bindings, revocations};
 use holdfast_config_store::{absences, passwords};
-use holdfast_shard_api::api::access::Accounts;
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::access::Accounts;
+use holdfast_shard_api::{BoxFuture, RequestError};
 
 use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;

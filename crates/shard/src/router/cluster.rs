@@ -6,10 +6,10 @@ use std::sync::Arc;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::access::Access;
-use holdfast_shard_api::api::nodes::Owner;
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal, RequestError, SessionRouter, place};
+use holdfast_shard_api::access::Access;
+use holdfast_shard_api::nodes::Owner;
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Principal, RequestError, SessionRouter, place};
 
 use super::owner_search::OwnerSearch;
 use super::staff::{NodeRouter, Sender};

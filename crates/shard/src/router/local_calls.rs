@@ -10,13 +10,13 @@ use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::background::import::ToImporter;
-use holdfast_shard_api::api::contacts::ToDirectory;
-use holdfast_shard_api::api::messages::{
+use holdfast_shard_api::background::import::ToImporter;
+use holdfast_shard_api::contacts::ToDirectory;
+use holdfast_shard_api::messages::{
     ErasureOrder, PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
 };
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError};
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{BoxFuture, Mailbox, Principal, RequestError};
 
 use crate::services::local::{LocalShards, SendFailure};
 

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join_all;
-use holdfast_shard_api::api::nodes::{Method, Owner};
-use holdfast_shard_api::api::overview::Overview;
-use holdfast_shard_api::api::request::Response;
+use holdfast_shard_api::nodes::{Method, Owner};
+use holdfast_shard_api::overview::Overview;
+use holdfast_shard_api::request::Response;
 use holdfast_shard_api::wire::Answer;
 use parking_lot::Mutex;
 

@@ -8,10 +8,10 @@ use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::nodes::{Method, Owner, Owners, Peers};
+use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::wire::{Answer, PeerError};
+use holdfast_shard_api::{BoxFuture, RequestError};
 
 use crate::router::local_calls::{CallFailure, Called, LocalCalls};
 use crate::services::local::LocalShards;

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_base::types::WorkbinId;
 use holdfast_config_store::former::Wanted;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use holdfast_store::rows::ReadError;
 
 use crate::services::NodeServices;

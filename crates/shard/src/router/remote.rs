@@ -10,11 +10,11 @@ use holdfast_base::limits;
 use holdfast_base::types::routing::Estimate;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_runtime::{Runtime, oneshot};
-use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, RequestError, place};
+use holdfast_shard_api::messages::{ToAgent, ToMatchmaker, ToSession};
+use holdfast_shard_api::nodes::{Method, Owner, Owners, Peers};
+use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::wire::{Answer, PeerError, PeerNote};
+use holdfast_shard_api::{BoxFuture, RequestError, place};
 use parking_lot::Mutex;
 
 use crate::services::local::RemoteShards;
@@ -146,7 +146,7 @@ mod tests {
     use holdfast_base::types::Time;
     use holdfast_base::types::routing::Availability;
     use holdfast_runtime::paused::Clock;
-    use holdfast_shard_api::api::nodes::NoResponse;
+    use holdfast_shard_api::nodes::NoResponse;
 
     use super::*;
 

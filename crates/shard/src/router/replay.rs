@@ -7,11 +7,9 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
 use holdfast_domain::session::{Head, Reader, Rejection};
 use holdfast_history::records;
-use holdfast_shard_api::api::messaging::delivery::{
-    Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent,
-};
-use holdfast_shard_api::api::messaging::replay::{Replayed, WebhookReplay};
-use holdfast_shard_api::api::{BoxFuture, EventPage, Principal, RequestError};
+use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
+use holdfast_shard_api::messaging::replay::{Replayed, WebhookReplay};
+use holdfast_shard_api::{BoxFuture, EventPage, Principal, RequestError};
 use holdfast_store::rows::Batch;
 
 use super::staff::{NodeRouter, for_node_routers};

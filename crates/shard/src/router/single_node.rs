@@ -9,10 +9,10 @@ use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::access::Access;
-use holdfast_shard_api::api::messages::{Reply, ToSession};
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Mailbox, Principal, RequestError, SessionRouter};
+use holdfast_shard_api::access::Access;
+use holdfast_shard_api::messages::{Reply, ToSession};
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{BoxFuture, Mailbox, Principal, RequestError, SessionRouter};
 
 use crate::router::local_calls::{CallFailure, Called, LocalCalls};
 use crate::router::staff::{NodeRouter, Sender};

@@ -14,14 +14,14 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_history::list_rows::List;
 use holdfast_history::{agent_days, threads};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
-use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
-use holdfast_shard_api::api::backlog::UnitBacklog;
-use holdfast_shard_api::api::overview::{Overview, Seen, SessionFilter};
-use holdfast_shard_api::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
-use holdfast_shard_api::api::queues::QueueStatus;
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{
+use holdfast_shard_api::background::erasure::{Eraser, ErasurePorts};
+use holdfast_shard_api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
+use holdfast_shard_api::backlog::UnitBacklog;
+use holdfast_shard_api::overview::{Overview, Seen, SessionFilter};
+use holdfast_shard_api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
+use holdfast_shard_api::queues::QueueStatus;
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{
     ApplyError, BoxFuture, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError,
     SessionRouter, StaffRouter,
 };

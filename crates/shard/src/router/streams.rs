@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_base::types::AgentId;
-use holdfast_shard_api::api::{Mailbox, Principal};
+use holdfast_shard_api::{Mailbox, Principal};
 use parking_lot::Mutex;
 
 use super::owner_search::OwnerSearch;

@@ -11,13 +11,13 @@ use holdfast_base::types::{AgentId, SessionId};
 use holdfast_domain::contact::{ContactRequest, Identification, Identify, Outcome};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_runtime::{mpsc, oneshot, watch};
-use holdfast_shard_api::api::background::import::ToImporter;
-use holdfast_shard_api::api::contacts::{DirectoryError, ToDirectory, identification};
-use holdfast_shard_api::api::messages::{
+use holdfast_shard_api::background::import::ToImporter;
+use holdfast_shard_api::contacts::{DirectoryError, ToDirectory, identification};
+use holdfast_shard_api::messages::{
     ErasureOrder, PublishedQuery, Reply, ToAgent, ToMatchmaker, ToSession, WorkerMessage,
 };
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError, place};
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{BoxFuture, Principal, Receipt, RequestError, place};
 use parking_lot::RwLock;
 
 /// The channel senders for this node's workers, by shard. Also holds the sender for the matchmaker if the

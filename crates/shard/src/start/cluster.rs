@@ -8,12 +8,12 @@ use holdfast_base::limits;
 use holdfast_config_store::levels::Levels;
 use holdfast_ownership::Join;
 use holdfast_runtime::{Runtime, mpsc, oneshot};
-use holdfast_shard_api::api::nodes::{Method, Owner, Peers};
-use holdfast_shard_api::api::outbound::OutboundPort;
-use holdfast_shard_api::api::ownership::OwnershipLog;
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{StaffRouter, place};
+use holdfast_shard_api::nodes::{Method, Owner, Peers};
+use holdfast_shard_api::outbound::OutboundPort;
+use holdfast_shard_api::ownership::OwnershipLog;
+use holdfast_shard_api::request::Request;
 use holdfast_shard_api::wire::Answer;
+use holdfast_shard_api::{StaffRouter, place};
 use holdfast_store::rows::Rows;
 
 use super::{LocalSettings, StartError, poll, services};

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::SessionRouter;
-use holdfast_shard_api::api::nodes::Peers;
+use holdfast_shard_api::SessionRouter;
+use holdfast_shard_api::nodes::Peers;
 
 use crate::router::edge::EdgeView;
 use crate::router::{ClusterRouter, OwnerSearch};

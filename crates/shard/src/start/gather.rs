@@ -2,7 +2,7 @@
 //! subscriber. A node that does not respond in time is listed as missing, and is polled again in the next
 //! round.
 
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::request::Request;
 
 use crate::router::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, OwnerSearch, other_overviews};
 use crate::services::NodeServices;

@@ -4,7 +4,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::session::event::{EventKind, LeaveReason};
-use holdfast_shard_api::api::place;
+use holdfast_shard_api::place;
 use holdfast_store::reading;
 use holdfast_store::rows::Rows;
 use holdfast_store::rows::embedded::disk::Disk;

@@ -13,7 +13,7 @@ use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::event::{Actor, Event, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_runtime::{Runtime, SystemRuntime};
-use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
+use holdfast_shard_api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 

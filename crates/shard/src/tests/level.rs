@@ -6,7 +6,7 @@ use bytes::Bytes;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Actor, Correction, LinkKind, Linked};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Options, open_at};
 use holdfast_store::rows::{Rows, Table};

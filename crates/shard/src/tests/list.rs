@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use futures_util::future::join_all;
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::place;
+use holdfast_shard_api::place;
 use holdfast_store::reading;
 use holdfast_store::rows::embedded::disk::Disk;
 

@@ -8,8 +8,8 @@ use futures_util::stream::BoxStream;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::nodes::{Method, NoResponse, Owner, Owners, Peers};
-use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, RequestError, SessionRouter as _};
+use holdfast_shard_api::nodes::{Method, NoResponse, Owner, Owners, Peers};
+use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, RequestError, SessionRouter as _};
 
 use super::harness::{Clock, customer, live, session};
 use crate::router::{CenterSource, ClusterRouter, OwnerSearch};

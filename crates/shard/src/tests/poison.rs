@@ -2,7 +2,7 @@
 //! a failpoint that panics on one special message text.
 
 use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, customer, live, session};

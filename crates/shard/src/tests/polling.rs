@@ -5,7 +5,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{Role, Seq, SessionId};
 use holdfast_domain::session::event::{AfterLeave, EventKind};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::{EventPage, PartyInfo};
+use holdfast_shard_api::{EventPage, PartyInfo};
 use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, customer, live, session, staff};

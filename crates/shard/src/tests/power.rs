@@ -8,7 +8,7 @@ use std::sync::Arc;
 use futures_util::future::join_all;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::Event;
-use holdfast_shard_api::api::{Delivery, Mailbox};
+use holdfast_shard_api::{Delivery, Mailbox};
 use holdfast_store::rows::embedded::disk::{Disk, SeededRng};
 
 use super::harness::{Clock, Node, auditor, customer, live, session};

@@ -6,7 +6,7 @@ use futures_util::stream::{self, StreamExt};
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Phase, Rejection};
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{self, Options};
 

@@ -9,7 +9,7 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{AfterLeave, Event};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 use holdfast_store::rows::embedded::disk::{Disk, SeededRng};
 
 use super::harness::{Clock, Node, auditor, customer, live, session, staff};

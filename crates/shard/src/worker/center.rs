@@ -9,7 +9,7 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Actor, AfterLeave, Notice};
 use holdfast_domain::session::input::{Act, FromAgent};
 use holdfast_domain::session::{DecisionContext, Session};
-use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
+use holdfast_shard_api::messages::{Reply, ToAgent, ToSession};
 
 use super::journal::{Journals, Machine, OpenJournal, PendingInput};
 use super::{Completion, Worker};

@@ -8,8 +8,8 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_domain::session::input::ReservationReply;
 use holdfast_domain::session::{Presence, Rejection, Session};
-use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
-use holdfast_shard_api::api::{Delivery, RequestError};
+use holdfast_shard_api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
+use holdfast_shard_api::{Delivery, RequestError};
 use holdfast_store::journal::lists::ListPosition;
 use holdfast_store::rows::FenceState;
 

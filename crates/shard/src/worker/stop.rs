@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_base::types::JournalId;
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::Delivery;
+use holdfast_shard_api::Delivery;
 
 use super::journal::{Journals, OpenJournal};
 use super::{Completion, Worker};

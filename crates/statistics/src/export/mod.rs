@@ -14,7 +14,7 @@ pub use datasets::Dataset;
 use holdfast_reports::encoding::DecodeError;
 use holdfast_reports::local::PeriodError;
 use holdfast_reports::table::TableError;
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::rows::{ReadError, WriteError};
 pub use nightly::{Location, NightlyExport};
 pub use reader::DatasetReader;

@@ -10,7 +10,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_reports::{Day, IntervalRow, Quarter};
-use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::ChangeState;
 use holdfast_store::rows::ReadError;
 

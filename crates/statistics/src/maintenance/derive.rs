@@ -11,7 +11,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_reports::{Day, IntervalRow, Quarter};
-use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
+use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use tokio::sync::Mutex;
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use futures_util::{StreamExt, stream};
 use holdfast_reports::{Day, Quarter};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::background::Lease;
+use holdfast_shard_api::background::Lease;
 use holdfast_store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
 
 use super::derive::Update;

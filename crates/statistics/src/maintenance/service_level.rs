@@ -7,8 +7,8 @@ use std::time::Duration;
 use holdfast_reports::local::Period;
 use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Dimension, Quarter, Vector};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob};
 
 use crate::query::{self, QueryError};
 

@@ -34,7 +34,7 @@ use holdfast_shard::fence::CheckPace;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::Rows;
 use secrecy::ExposeSecret as _;
 

@@ -9,8 +9,8 @@ use holdfast_cluster::detector::Detector;
 use holdfast_cluster::ownership::{Answer, Command};
 use holdfast_cluster::{Cluster, ProposeError, View};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown};
 
 use super::watching::has_quorum;
 

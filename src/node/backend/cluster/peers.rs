@@ -19,8 +19,8 @@ use holdfast_indexer::IndexPeers;
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard::router::PeerServer;
 use holdfast_shard::router::edge::EdgeFeed;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
 
 use crate::node::backend::pods::Edges;
 use crate::node::listeners::tunnel;

@@ -11,7 +11,7 @@ use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
 use holdfast_base::limits;
 use holdfast_cluster::link::{LinkState, Links};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 
 use crate::node::listeners::tunnel;
 

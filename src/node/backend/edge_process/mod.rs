@@ -15,7 +15,7 @@ use holdfast_cluster::link::{Dialer, Identity, LinkCounters, Links};
 use holdfast_runtime::Runtime;
 use holdfast_shard::router::edge::EdgeView;
 use holdfast_shard::start_edge;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use secrecy::ExposeSecret as _;
 
 use self::listening::Subscriptions;

@@ -13,7 +13,7 @@ use holdfast_base::types::SessionId;
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::fence::CheckPace;
-use holdfast_shard_api::api::place;
+use holdfast_shard_api::place;
 use holdfast_store::rows::{BoxFuture, Rows};
 use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};

@@ -13,15 +13,14 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use holdfast_audit::Class;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
+pub use report::{Health, Node, Phase, Raft, Report, Shard, Store, Takeover};
 use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::trail::{self, AuditTrail};
 use super::{AdminBackend, Ops, Problem};
-
-pub use report::{Health, Node, Phase, Raft, Report, Shard, Store, Takeover};
 
 /// The operations on a cluster that are available to admins.
 pub trait ClusterAdmin: Send + Sync + 'static {

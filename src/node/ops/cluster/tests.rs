@@ -3,7 +3,7 @@
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
 use holdfast_runtime::SystemRuntime;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 

@@ -18,8 +18,8 @@ use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::generation::GenerationError;
 use holdfast_shard::{LocalSettings, Shards, StartError};
-use holdfast_shard_api::api::outbound::NoOutbound;
-use holdfast_shard_api::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
+use holdfast_shard_api::outbound::NoOutbound;
+use holdfast_shard_api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
 use holdfast_store::cluster_rows::{Cluster, KEY};
 use holdfast_store::rows::{Rows, Table};
 

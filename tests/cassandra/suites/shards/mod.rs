@@ -9,7 +9,7 @@ use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::input::Act;
 use holdfast_shard::fence::CheckPace;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::reading;
 use holdfast_store::rows::Rows as _;
 
@@ -175,7 +175,7 @@ pub async fn recorded(node: &Node, id: SessionId) -> Seq {
 /// Waits until the journal is deleted and the session is unlisted.
 pub async fn gone(node: &Node, id: SessionId) -> bool {
     let journal = JournalId::Session(id);
-    let shard = holdfast_shard_api::api::place::shard_of_session(id, Harness::SHARDS);
+    let shard = holdfast_shard_api::place::shard_of_session(id, Harness::SHARDS);
     for _ in 0..500 {
         let read = reading::open(&*node.rows, &journal).await;
         let listed = reading::active(&*node.rows, shard).await;

@@ -19,7 +19,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_domain::stored;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::fence::CheckPace;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::journal::record::{self, Parts};
 use holdfast_store::rows::{Mutation, Rows, Table};
 use tokio::sync::Notify;

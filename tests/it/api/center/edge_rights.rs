@@ -7,8 +7,8 @@ use holdfast_base::types::{AgentId, Audience, Seq, SessionId, Time};
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::event::{Actor, Event, EventKind};
 use holdfast_shard::router::edge::PeerRights;
-use holdfast_shard_api::api::request::Response;
-use holdfast_shard_api::api::{Delivery, EventPage};
+use holdfast_shard_api::request::Response;
+use holdfast_shard_api::{Delivery, EventPage};
 
 fn queued(requirements: Option<Box<Requirements>>) -> Arc<Event> {
     let what = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };

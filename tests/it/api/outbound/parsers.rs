@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_domain::session::input::BotAct;
 use holdfast_outbound::outbound::Failure;
 use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa};
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use serde_json::{Value, json};
 
 fn bot_reply(text: &str, done: Option<&str>) -> Result<Answer, Failure> {

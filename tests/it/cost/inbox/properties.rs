@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_domain::session::event::{Actor, EventKind};
-use holdfast_shard_api::api::Principal;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::Principal;
+use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 

@@ -11,7 +11,7 @@ use holdfast_config::center::{Center, StaffRole};
 use holdfast_config_store::passwords::password_mark;
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::enums;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use super::ApiState;
 use crate::auth::grant::{Grant, Holder};

@@ -6,8 +6,8 @@ use std::collections::HashSet;
 
 use futures_util::{StreamExt as _, stream};
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::backlog::{WaitPlace, WaitingCustomer};
-use holdfast_shard_api::api::overview::SessionOverview;
+use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
+use holdfast_shard_api::overview::SessionOverview;
 use holdfast_statistics::query::Selection;
 
 use self::tally::{Backlog, Tally};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::Time;
 use holdfast_outbound::json::time::Moment;
 use holdfast_reports::Dimension;
-use holdfast_shard_api::api::backlog::{WaitPlace, WaitingCustomer};
+use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
 use holdfast_statistics::query::Selection;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -14,9 +14,9 @@ use holdfast_config::center::{Center, StaffRole};
 use holdfast_outbound::json::frames::{BoardPart, StaffServerFrame};
 use holdfast_outbound::json::responses::board::Board;
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::overview::Seen;
-use holdfast_shard_api::api::queues::QueueStatus;
-use holdfast_shard_api::api::{BoxFuture, Principal, StaffRouter};
+use holdfast_shard_api::overview::Seen;
+use holdfast_shard_api::queues::QueueStatus;
+use holdfast_shard_api::{BoxFuture, Principal, StaffRouter};
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 

@@ -13,7 +13,7 @@ use holdfast_reports::local::{Period, Zone};
 use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Basis, Dimension, Measure, Quarter, Vector};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
 use holdfast_store::rows::Rows;

@@ -14,9 +14,9 @@ use holdfast_outbound::json::responses::board::{
     AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow,
 };
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
-use holdfast_shard_api::api::queues::QueueStatus;
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
+use holdfast_shard_api::queues::QueueStatus;
+use holdfast_shard_api::{Principal, StaffRouter};
 
 use super::today::DayFigures;
 use crate::policy::{ApiState, Permission, Rights};

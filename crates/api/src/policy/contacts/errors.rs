@@ -2,7 +2,7 @@
 
 pub(crate) use holdfast_outbound::json::errors::conversions::too_large;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_store::rows::ReadError;
 
 /// The error for a failed read, which the client may retry.

@@ -23,8 +23,8 @@ use holdfast_domain::session::{RecordState, Rejection};
 use holdfast_indexer::{Kind, Search};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;
-use holdfast_shard_api::api::background::supplied::supplied_by;
-use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
+use holdfast_shard_api::background::supplied::supplied_by;
+use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 
 use self::errors::{problem, unavailable};

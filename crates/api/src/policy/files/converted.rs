@@ -7,7 +7,7 @@ use holdfast_base::types::{Audience, MessageId};
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::files::Upload;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 use holdfast_text::masking::Masks;
 
 use super::upload::{self, NewFile};

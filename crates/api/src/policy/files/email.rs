@@ -14,7 +14,7 @@ use holdfast_domain::session::email::CONTENT_BYTES;
 use holdfast_domain::session::event::{EMAIL_FILES, Notice};
 use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::upload::{count, drain_body, plain_name, receive, uploaded};
 use super::{Admission, NewFile, store, text_for_staff};

@@ -14,8 +14,8 @@ use holdfast_outbound::files::kind::served_as;
 use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
-use holdfast_shard_api::api::outbound::Download;
-use holdfast_shard_api::api::{BoxFuture, Principal, RequestError};
+use holdfast_shard_api::outbound::Download;
+use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 
 use super::serve::short;
 use super::upload::{NewFile, Received, count, receive, submit_notice, uploaded};

@@ -21,7 +21,7 @@ use holdfast_config::center::{FileRules, FilesSent};
 use holdfast_domain::session::RecordState;
 use holdfast_outbound::files::Files;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, Summary};
+use holdfast_shard_api::{Principal, Summary};
 use holdfast_text::masking::Masks;
 use serde::{Deserialize, Serialize};
 pub use serve::{Link, download, link, remove, repeat_removal};

@@ -14,7 +14,7 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::mpsc;
-use holdfast_shard_api::api::{BoxFuture, Principal};
+use holdfast_shard_api::{BoxFuture, Principal};
 
 use super::FileLimits;
 use super::upload::drain_body;

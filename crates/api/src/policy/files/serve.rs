@@ -18,7 +18,7 @@ use holdfast_outbound::files::kind::{is_playable, is_shown, served_as};
 use holdfast_outbound::files::{FileCopy, Files, FilesError};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::{Principal, RequestError};
 use serde::Serialize;
 use utoipa::ToSchema;
 

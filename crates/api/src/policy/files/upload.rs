@@ -22,7 +22,7 @@ use holdfast_outbound::files::slots::Slot;
 use holdfast_outbound::files::{Files, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::masking::MaskingBuffer;
 use super::{Admission, contents, store};

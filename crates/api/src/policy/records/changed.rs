@@ -14,7 +14,7 @@ use holdfast_history::records::matches as record_matches;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use holdfast_store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
 use holdfast_store::rows::Rows;
 use serde::Serialize;

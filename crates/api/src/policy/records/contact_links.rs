@@ -10,7 +10,7 @@ use holdfast_domain::contact::{Policy, limits};
 use holdfast_domain::session::Head;
 use holdfast_history::records::matches as record_matches;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use holdfast_store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 
 use super::scan::readable;

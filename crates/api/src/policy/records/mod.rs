@@ -17,8 +17,8 @@ use holdfast_history::records::matches as record_matches;
 use holdfast_indexer::{Key, Kind, Search};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::{Excerpts, Query, Request};
-use holdfast_shard_api::api::background::Scan;
-use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::background::Scan;
+use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
 
 use self::by_contact::{TextQuery, linked_conversations};
 use self::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};

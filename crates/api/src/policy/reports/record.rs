@@ -2,8 +2,8 @@
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::background::SourceError;
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::background::SourceError;
+use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_statistics::aggregate::{Breakdown, Versions};
 use holdfast_store::rows::ReadError;
 

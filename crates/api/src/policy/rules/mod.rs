@@ -9,7 +9,7 @@ use holdfast_domain::contact::Policy;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use self::table::Column;
 pub use self::table::{Permission, Reach};

@@ -9,7 +9,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_indexer::{Found, Indexer, Search, SearchError, Status};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use serde::{Deserialize, Serialize};
 
 use crate::http::limiter::{Limiter, Turn};

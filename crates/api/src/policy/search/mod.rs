@@ -11,7 +11,7 @@ use holdfast_indexer::Kind;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
 use holdfast_search::{Hit, Id};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 pub use self::indexes::{Indexes, SearchPeers};

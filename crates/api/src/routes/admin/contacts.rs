@@ -5,7 +5,7 @@ use holdfast_base::types::ContactId;
 use holdfast_domain::contact::{Contact, Identifier};
 use holdfast_history::claims;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::ReadError;
 

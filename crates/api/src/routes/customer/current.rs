@@ -6,7 +6,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_config::center::meant;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Entered;
-use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::Receipt;
 
 use super::sessions::{entered, no_service, stays_open};
 use crate::auth::identity;

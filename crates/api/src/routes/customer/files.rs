@@ -11,7 +11,7 @@ use holdfast_base::types::SessionId;
 use holdfast_outbound::json::acts;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use crate::http::Params;
 use crate::policy::files::{self, FileLimits, Link, NewFile};

@@ -15,7 +15,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::push::{PushRegistration, ResumeLink};
 use holdfast_outbound::json::responses::Entered;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::{Principal, RequestError};
 
 use crate::auth::token::{Claim, Purpose};
 use crate::http::{Body, Params};

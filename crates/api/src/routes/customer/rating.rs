@@ -9,7 +9,7 @@ use holdfast_domain::session::email::{
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

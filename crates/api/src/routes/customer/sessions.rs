@@ -17,8 +17,8 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Entered;
 use holdfast_outbound::json::responses::session::SessionStatus;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::request::FirstMessage;
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::request::FirstMessage;
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 use holdfast_text::normalize::{line, lines};
 
 use crate::auth::identity;

@@ -8,7 +8,7 @@ use holdfast_domain::session::content::{Answer, Rich};
 use holdfast_domain::session::event::EventKind;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use serde_json::Value;
 
 use super::chat::Chat;

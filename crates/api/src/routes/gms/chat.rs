@@ -10,7 +10,7 @@ use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::gms;
-use holdfast_shard_api::api::{EventPage, Principal, RequestError};
+use holdfast_shard_api::{EventPage, Principal, RequestError};
 
 use super::answer::Answer;
 use super::events::{self, VisibleParties};

@@ -12,7 +12,7 @@ use holdfast_domain::session::event::{Actor, AfterLeave, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 use serde_json::{Value, json};
 
 use super::answer::Answer;

@@ -4,7 +4,7 @@ use holdfast_domain::session::PUSH_WHILE_PRESENT;
 use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::push::{PushKind, PushRegistration};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use super::chat::Chat;
 use super::form::Form;

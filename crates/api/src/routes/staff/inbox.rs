@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_domain::session::{FollowUpReason, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::parking::Paging;
 use holdfast_text::normalize::fold;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -6,8 +6,8 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_outbound::json::enums::DeliveryReasonJson;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Summary;
-use holdfast_shard_api::api::messaging::replay::Replayed;
+use holdfast_shard_api::Summary;
+use holdfast_shard_api::messaging::replay::Replayed;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -11,7 +11,7 @@ use holdfast_domain::session::Head;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::parking::Paging;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use holdfast_config::center::FileRejection;
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 

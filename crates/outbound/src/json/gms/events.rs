@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{PartyId, Role, Seq, Time};
 use holdfast_domain::session::content::{Content, Item, Kind, Rich};
 use holdfast_domain::session::event::{Actor, CloseReason, Event, EventKind, Notice};
-use holdfast_shard_api::api::{EventPage, PartyInfo};
+use holdfast_shard_api::{EventPage, PartyInfo};
 use serde::Serialize;
 use serde_json::{Value, json};
 

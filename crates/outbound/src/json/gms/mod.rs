@@ -6,7 +6,7 @@ pub mod events;
 pub mod position;
 
 use holdfast_base::types::{PartyId, SessionId};
-use holdfast_shard_api::api::place;
+use holdfast_shard_api::place;
 
 /// The default number of shards. [`alias`] uses this number even if the cluster has a different number of
 /// shards.

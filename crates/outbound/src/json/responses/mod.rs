@@ -10,7 +10,7 @@ pub mod search;
 pub mod session;
 
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::Receipt;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{Role, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::{Head, ParkStage};
-use holdfast_shard_api::api::{EventPage, Summary};
+use holdfast_shard_api::{EventPage, Summary};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -11,7 +11,7 @@ use std::time::Duration;
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::Action;
 use holdfast_domain::session::event::CallOutcome;
-use holdfast_shard_api::api::outbound::ActionCall;
+use holdfast_shard_api::outbound::ActionCall;
 use reqwest::ClientBuilder;
 use serde_json::{Value, json};
 

@@ -6,7 +6,7 @@ use holdfast_channel_adapters::push::google::Signer;
 use holdfast_config::center::integrations::Dialogflow;
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::buttons::{self, items};

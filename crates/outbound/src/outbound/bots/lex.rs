@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_config::center::integrations::Lex;
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use object_store::RetryConfig;
 use object_store::aws::{AmazonS3Builder, AwsAuthorizer, AwsCredential, AwsCredentialProvider};
 use object_store::client::HttpRequest;

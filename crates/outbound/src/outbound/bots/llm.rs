@@ -9,7 +9,7 @@ use holdfast_config::center::integrations::Llm;
 use holdfast_domain::session::event::{ActionEnd, BotProposal};
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::Turn;
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use holdfast_text::matching::contains_phrase;
 use serde_json::{Value, json};
 

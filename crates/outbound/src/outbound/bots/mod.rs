@@ -15,7 +15,7 @@ use holdfast_base::types::Role;
 use holdfast_config::center::integrations::BotProtocol;
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry, Turn};
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use holdfast_text::normalize::is_invisible;
 use serde_json::{Value, json};
 

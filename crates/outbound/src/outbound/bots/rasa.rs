@@ -1,7 +1,7 @@
 //! Rasa's REST channel. Rasa keeps the conversation's state; `custom.done` ends the step.
 
 use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::{BotAdapter, attachments, buttons, non_empty, utterance};

@@ -5,7 +5,7 @@ use holdfast_config::center::integrations::SigningSecrets;
 use holdfast_domain::session::content::Rich;
 use holdfast_domain::session::event::ActionEnd;
 use holdfast_domain::session::outbound::{EndedAction, EntryKind, TranscriptEntry, Turn};
-use holdfast_shard_api::api::outbound::{Answer, Request};
+use holdfast_shard_api::outbound::{Answer, Request};
 use serde_json::{Value, json};
 
 use super::{BotAdapter, entry_json};

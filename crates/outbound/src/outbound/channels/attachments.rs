@@ -10,8 +10,8 @@ use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::outbound::Download;
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::outbound::Download;
 
 use super::jobs::Finished;
 use super::transport::Chunks;

@@ -8,9 +8,9 @@ use holdfast_channel_adapters::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
 use holdfast_domain::session::content::Answer;
 use holdfast_domain::session::event::ReceiptStatus;
 use holdfast_mail::credentials;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
 

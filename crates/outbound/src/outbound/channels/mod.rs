@@ -38,7 +38,7 @@ use holdfast_channel_adapters::Capabilities;
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
 use holdfast_runtime::{Runtime, watch};
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;

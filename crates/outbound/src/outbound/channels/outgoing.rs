@@ -11,8 +11,8 @@ use holdfast_config::center::messaging::Header;
 use holdfast_domain::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
 use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, Notice};
 use holdfast_domain::session::{Session, forward};
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage};
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::delivery::{Outcome, OutgoingMessage};
 
 use super::incoming::DEVICE_FACT;
 use super::{Account, Channels, system};

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_channel_adapters::{Job, Outcome, Secret};
 use holdfast_config::center::messaging::{Channel, Provider};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
 
 use super::Channels;
 use super::jobs::Finished;

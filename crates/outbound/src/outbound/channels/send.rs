@@ -2,7 +2,7 @@
 
 use holdfast_channel_adapters::{Delivery, ErrorClass, Job, PartBody, render, sms};
 use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::api::messaging::delivery::{
+use holdfast_shard_api::messaging::delivery::{
     Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
 };
 use holdfast_smpp::Segment;

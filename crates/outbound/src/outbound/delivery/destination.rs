@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_domain::session::event::{DeliveryReason, TargetKind};
-use holdfast_shard_api::api::messaging::delivery::{Deferral, Outcome};
+use holdfast_shard_api::messaging::delivery::{Deferral, Outcome};
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, SemaphorePermit};
 

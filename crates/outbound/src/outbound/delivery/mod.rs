@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::{DeliveryReason, TargetKind};
-use holdfast_shard_api::api::messaging::delivery::{Attempt, Deferral, Outcome, Payload, TypingIndicator};
+use holdfast_shard_api::messaging::delivery::{Attempt, Deferral, Outcome, Payload, TypingIndicator};
 use parking_lot::Mutex;
 
 use self::destination::Destination;

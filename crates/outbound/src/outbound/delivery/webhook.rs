@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Outcome, Sent, WebhookEvent};
+use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Outcome, Sent, WebhookEvent};
 use serde::Serialize;
 
 use crate::json::event::EventJson;

@@ -6,8 +6,8 @@ use holdfast_config::center::Center;
 use holdfast_config_store::accounts::preferences::{self, NotificationSettings, PushDevice};
 use holdfast_config_store::accounts::security as account_security;
 use holdfast_config_store::passwords::password_mark;
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::messaging::delivery::Outcome;
 
 use super::Reason;
 use crate::outbound::push::staff;

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use holdfast_config::center::integrations::Mail;
 use holdfast_domain::session::outbound::Email;
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use lettre::message::{Mailbox, Message};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 

@@ -8,7 +8,7 @@ use holdfast_config::center::{Center, Service, ServiceText, messaging};
 use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, StepState};
 use holdfast_domain::session::outbound::{Email, EntryKind, TranscriptEntry};
 use holdfast_mail::Thread;
-use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
+use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::outbound::{Email, OutboundRequest};
 use holdfast_mail::credentials::ACCOUNT_EMAIL_PREFIX;
-use holdfast_shard_api::api::outbound::Request;
+use holdfast_shard_api::outbound::Request;
 
 use crate::outbound::{Context, Failure, Outbound};
 

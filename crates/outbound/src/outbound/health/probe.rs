@@ -9,7 +9,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
 use holdfast_config::center::messaging::Push;
 use holdfast_domain::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
-use holdfast_shard_api::api::outbound::Request;
+use holdfast_shard_api::outbound::Request;
 use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;

@@ -9,7 +9,7 @@ use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::placeholders::Protected;
-use holdfast_shard_api::api::background::{Scan, SourceError};
+use holdfast_shard_api::background::{Scan, SourceError};
 use holdfast_text::masking::{Masks, is_json};
 
 use super::Error;

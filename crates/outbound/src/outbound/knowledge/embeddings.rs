@@ -8,8 +8,8 @@ use holdfast_config::center::Center;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::vectors::{self, Input, Vector, Vectors};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use serde::{Deserialize, Serialize};
 
 use super::{Error, Knowledge, blocking, pause_after, store};

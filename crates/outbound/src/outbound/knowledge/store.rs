@@ -9,7 +9,7 @@ use holdfast_config_store::documents::Documents;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::{Catalog, Entry, Manifest};
 use holdfast_knowledge::vectors::Vector;
-use holdfast_shard_api::api::Document;
+use holdfast_shard_api::Document;
 use holdfast_store::reading::PartitionRows;
 use holdfast_store::rows::{Batch, Mutation, Rows, Slice, Table};
 use serde::de::DeserializeOwned;

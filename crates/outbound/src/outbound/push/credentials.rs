@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use holdfast_channel_adapters::push::Credential;
-use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::messaging::delivery::Outcome;
 use tokio::sync::Mutex;
 
 /// Web Push has one token per origin, and customers choose among the subdomains of an allowed host.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_channel_adapters::push::{self, Invalid};
 use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Sent};
+use holdfast_shard_api::messaging::delivery::{Cause, Outcome, Sent};
 
 use crate::outbound::{Shared, http};
 

@@ -4,8 +4,8 @@ use holdfast_channel_adapters::push::custom;
 use holdfast_config::center::messaging::CustomPush;
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::api::PartyInfo;
-use holdfast_shard_api::api::messaging::delivery::{Notification, Outcome, Sent};
+use holdfast_shard_api::PartyInfo;
+use holdfast_shard_api::messaging::delivery::{Notification, Outcome, Sent};
 use serde_json::json;
 
 use super::exchange::misconfigured;

@@ -17,7 +17,7 @@ use holdfast_channel_adapters::push::{self};
 use holdfast_config::center::messaging::{Push, PushContent};
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{DeliveryReason, TargetKind};
-use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
+use holdfast_shard_api::messaging::delivery::{Attempt, Notification, Outcome};
 
 pub(super) use self::check::check;
 pub(super) use self::credentials::Credentials;

@@ -5,7 +5,7 @@ use holdfast_channel_adapters::push::web::{Subscription, VapidKey};
 use holdfast_channel_adapters::push::{self, Credential, Invalid, apns, custom, fcm, web};
 use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, WebPush};
 use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::messaging::delivery::Outcome;
 use reqwest::header::HeaderValue;
 
 use super::exchange::{self, misconfigured};

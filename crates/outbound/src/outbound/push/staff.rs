@@ -6,7 +6,7 @@ use holdfast_channel_adapters::push::{self, Notification};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::BROWSER_SERVICES;
 use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::messaging::delivery::Outcome;
 
 use super::ATTEMPT_MAX;
 use super::exchange::{self, misconfigured};

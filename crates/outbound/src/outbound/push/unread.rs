@@ -4,7 +4,7 @@ use holdfast_base::types::{PartyId, Role, Seq};
 use holdfast_domain::session::WRONG_ADDRESS;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, TargetKind};
 use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
-use holdfast_shard_api::api::messaging::delivery::Notification;
+use holdfast_shard_api::messaging::delivery::Notification;
 
 /// The customer who is notified. The session gives every push and email target a party.
 pub(in crate::outbound) fn customer(notification: &Notification) -> PartyId {

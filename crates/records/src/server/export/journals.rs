@@ -7,7 +7,7 @@ use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::stored::encode_head;
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_statistics::transfer;
 use holdfast_store::addresses::StoredFlags;
 use holdfast_store::erasure::{Marker, Stub};

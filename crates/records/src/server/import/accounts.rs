@@ -6,7 +6,7 @@ use holdfast_config_store::passwords::{password_overrides, restore_password_over
 use holdfast_domain::stored::access::{decode_binding, decode_person};
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::{PrivacyError, Restore, Restored};
-use holdfast_shard_api::api::access::PasswordOverride;
+use holdfast_shard_api::access::PasswordOverride;
 
 use super::{Failure, Import, Imported, rejected};
 use crate::Invalid;

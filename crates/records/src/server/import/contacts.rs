@@ -2,7 +2,7 @@
 
 use holdfast_domain::contact::import::{ContactImport, ContactImported, DeletedNote, ProfileImport};
 use holdfast_domain::contact::{self, Contact, ContactRequest, Item, Note, limits};
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::request::Request;
 
 use super::{Failure, Import, Imported, rejected};
 use crate::api::{EntryResult, Outcome};

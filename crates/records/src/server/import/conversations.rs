@@ -10,9 +10,9 @@ use holdfast_domain::contact::import::{ContactImport, ContactImported};
 use holdfast_domain::session::event::{Actor, EventKind, MessageRedacted, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Session};
-use holdfast_shard_api::api::Principal;
-use holdfast_shard_api::api::background::erasure::Holds as _;
-use holdfast_shard_api::api::background::import::RecordImport;
+use holdfast_shard_api::Principal;
+use holdfast_shard_api::background::erasure::Holds as _;
+use holdfast_shard_api::background::import::RecordImport;
 use holdfast_store::addresses::StoredFlags;
 use holdfast_store::reading;
 

@@ -5,7 +5,7 @@ use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::stored::{decode_agent_event, encode_agent};
-use holdfast_shard_api::api::background::import::RecordImport;
+use holdfast_shard_api::background::import::RecordImport;
 
 use super::{Failure, Import, Imported, rejected};
 use crate::Invalid;

@@ -5,8 +5,8 @@ use std::time::Duration;
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_domain::stored::{decode_agent_event, decode_head};
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::background::erasure::Holds as _;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::background::erasure::Holds as _;
 use holdfast_statistics::transfer;
 use holdfast_store::rows::Batch;
 

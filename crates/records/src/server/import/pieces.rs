@@ -5,7 +5,7 @@ use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_domain::stored::encode_head;
-use holdfast_shard_api::api::background::import::{RecordEnd, RecordImport, add_to_checksum};
+use holdfast_shard_api::background::import::{RecordEnd, RecordImport, add_to_checksum};
 use holdfast_store::journal::record::{PART_BYTES, encode_part};
 use holdfast_store::reading::{self, Proof};
 

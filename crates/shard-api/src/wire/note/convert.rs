@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, SessionId};
 use holdfast_domain::agent::event::AgentInput;
 
 use super::{AgentNote, MatchmakerNote, PeerNote};
-use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use crate::messages::{ToAgent, ToMatchmaker, ToSession};
 
 impl PeerNote {
     /// The note for a session.

@@ -18,11 +18,11 @@ use proptest::sample::select;
 use super::leaves::*;
 use super::rejections::*;
 use super::{covers, kinds, round_trips};
-use crate::api::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
-use crate::api::queues::QueueStatus;
-use crate::api::request::Response;
-use crate::api::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
+use crate::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
+use crate::queues::QueueStatus;
+use crate::request::Response;
 use crate::wire::{Answer, PeerError};
+use crate::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
 
 kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Receipt(_))) => "receipt",
@@ -323,11 +323,8 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("position-none", Response::Position(None, None)),
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
-        (
-            "health",
-            Response::Health(crate::api::health::HealthReport { store_ms: 300, ..Default::default() }),
-        ),
-        ("imported", Response::Imported(crate::api::background::import::RecordImported::Exists)),
+        ("health", Response::Health(crate::health::HealthReport { store_ms: 300, ..Default::default() })),
+        ("imported", Response::Imported(crate::background::import::RecordImported::Exists)),
         ("erased", Response::Erased(holdfast_store::erasure::Marker { events: 9, files: 2 })),
         ("published", Response::Published(vec![(holdfast_store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),

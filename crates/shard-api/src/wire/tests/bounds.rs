@@ -6,7 +6,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 
 use super::{Message, answers, calls, down, feeds, notes, streams};
-use crate::api::request::Request;
+use crate::request::Request;
 use crate::wire::frame::{chunk, message};
 use crate::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner, Writer};
 

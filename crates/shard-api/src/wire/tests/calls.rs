@@ -15,9 +15,9 @@ use proptest::prelude::*;
 use super::asks::{BYS, ask, asks, by_kind};
 use super::leaves::*;
 use super::{covers, round_trips};
-use crate::api::background::erasure::ErasureRequest;
-use crate::api::background::import::{RecordEnd, RecordImport};
-use crate::api::request::Request;
+use crate::background::erasure::ErasureRequest;
+use crate::background::import::{RecordEnd, RecordImport};
+use crate::request::Request;
 
 fn call() -> impl Strategy<Value = Request> {
     let act =
@@ -100,7 +100,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
             Request::Continue {
                 session: SESSION,
                 party: holdfast_base::types::PartyId(1),
-                first: crate::api::request::FirstMessage { key: SESSION, text: "hello".into() },
+                first: crate::request::FirstMessage { key: SESSION, text: "hello".into() },
             },
         ),
         ("reopen", Request::Reopen { session: SESSION, party: holdfast_base::types::PartyId(1) }),

@@ -12,7 +12,7 @@ use holdfast_domain::contact::{
 };
 
 use super::leaves::{SESSION, ann};
-use crate::api::request::{Request, Response};
+use crate::request::{Request, Response};
 
 const CONTACT: ContactId = ContactId([3; 16]);
 

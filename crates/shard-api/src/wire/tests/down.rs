@@ -10,8 +10,8 @@ use proptest::prelude::*;
 use super::leaves::*;
 use super::rejections::why;
 use super::{covers, kinds, round_trips};
-use crate::api::{Delivery, Original, RequestError};
 use crate::wire::{FromOwner, PeerError};
+use crate::{Delivery, Original, RequestError};
 
 kinds!(kind, KINDS, FromOwner, {
     FromOwner::Attached(_) => "attached",

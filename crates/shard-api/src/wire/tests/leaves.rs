@@ -9,7 +9,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::api::{Principal, Receipt};
+use crate::{Principal, Receipt};
 
 pub(super) const SESSION: SessionId = SessionId([7; 16]);
 pub(super) const RESERVATION: ReservationId = ReservationId(0xfeed_beef);

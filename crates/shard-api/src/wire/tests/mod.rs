@@ -20,7 +20,7 @@ use bytes::Bytes;
 use holdfast_base::codec::DecodeError;
 use proptest::test_runner::TestCaseError;
 
-use crate::api::request::Request;
+use crate::request::Request;
 use crate::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
 
 /// The interface of all message types.

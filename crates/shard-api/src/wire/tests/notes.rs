@@ -15,7 +15,7 @@ use proptest::sample::select;
 use super::leaves::*;
 use super::rejections::{agent_rejection, known};
 use super::{covers, kinds, round_trips};
-use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use crate::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 
 kinds!(kind, KINDS, PeerNote, {
@@ -295,7 +295,7 @@ fn a_message_that_is_not_a_note_is_returned() {
     ));
     let (reply, _end) = oneshot::channel();
     assert!(matches!(PeerNote::for_agent(ann(), ToAgent::Summary(reply)), Err(ToAgent::Summary(_))));
-    let (mailbox, _end) = crate::api::Mailbox::open(1);
+    let (mailbox, _end) = crate::Mailbox::open(1);
     let detach = ToSession::Detach(mailbox);
     assert!(matches!(PeerNote::for_session(SESSION, detach), Err(ToSession::Detach(_))));
     let clock = ToAgent::Command(SESSION, AgentInput::Clock);

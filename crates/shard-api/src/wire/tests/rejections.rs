@@ -13,7 +13,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::kinds;
-use crate::api::RequestError;
+use crate::RequestError;
 use crate::wire::PeerError;
 
 /// Interned before the damage tests fill the interner up to its limit.

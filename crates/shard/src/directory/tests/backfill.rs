@@ -8,7 +8,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Head, RecordState, Session};
 use holdfast_domain::stored::encode_head;
 use holdfast_history::records::{clear_list, month};
-use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::RecordQuery;
 use holdfast_store::journal::record::{self, index_partition};
 use holdfast_store::reading;
 use holdfast_store::rows::doubles::Fault;

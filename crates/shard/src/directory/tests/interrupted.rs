@@ -7,7 +7,7 @@ use std::pin::pin;
 use futures_util::future::{Either, select};
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_domain::contact::{Change, ChangeRequest, ContactRequest, Edit, NewItem, Outcome, SessionFacts};
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::request::Request;
 use holdfast_store::rows::doubles::Fault;
 
 use super::{Owner, UNIT, email, phone, plain};

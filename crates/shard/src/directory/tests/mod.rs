@@ -13,9 +13,9 @@ use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, ContactRequest, Identification, Identifier, IdentifierKind, Identify,
     SessionFacts, Written,
 };
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::contacts::{DirectoryError, identification};
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::contacts::{DirectoryError, identification};
+use holdfast_shard_api::request::Request;
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use holdfast_store::rows::doubles::FaultyRows;
 use holdfast_store::rows::embedded::disk::Disk;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::limits::{self, HANDED_OVER_AT_ONCE};
 use holdfast_base::types::SessionId;
 use holdfast_ownership::{Command, Reason, State};
-use holdfast_shard_api::api::place;
+use holdfast_shard_api::place;
 
 use super::fixtures::{LocalLog, Node, Slow, node, slow_node, store};
 use crate::takeovers::{SeenTakeover, TakeoverKind};

@@ -9,12 +9,12 @@ use holdfast_domain::contact::{ContactErased, ContactErasure, ContactRequest, Se
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
-use holdfast_shard_api::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
-use holdfast_shard_api::api::contacts::{self, DirectoryError};
-use holdfast_shard_api::api::nodes::Method;
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, Principal, RequestError};
+use holdfast_shard_api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
+use holdfast_shard_api::contacts::{self, DirectoryError};
+use holdfast_shard_api::nodes::Method;
+use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::wire::Answer;
+use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 use holdfast_store::erasure::{Inventory, Marker, Stub};
 use holdfast_store::reading::{self, Proof};
 use holdfast_store::rows::{ReadError, Table};

@@ -16,9 +16,9 @@ use holdfast_history::journals::{self, Archived, Collected, Decode, Location, Si
 use holdfast_history::scan::Replay;
 use holdfast_history::workbins::PAGE_AGE;
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, SourceResult};
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::background::{Journal, JournalSource, Scan, SourceError, SourceResult};
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::{BoxFuture, RequestError};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::revisions::Watch;
 use holdfast_store::rows::{Rows, Table};

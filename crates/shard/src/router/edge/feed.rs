@@ -14,7 +14,7 @@ use holdfast_config::center::messaging::DeriveVapidKey;
 use holdfast_config_store::centers::Centers;
 use holdfast_ownership::{Map, State};
 use holdfast_runtime::{Runtime, mpsc};
-use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
 use holdfast_store::status::{Phase, StatusCell};
 

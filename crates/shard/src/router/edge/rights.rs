@@ -10,10 +10,10 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::request::{Request, Response};
-use holdfast_shard_api::api::staffing::Staffing;
-use holdfast_shard_api::api::{Delivery, Principal, Summary};
+use holdfast_shard_api::request::{Request, Response};
+use holdfast_shard_api::staffing::Staffing;
 use holdfast_shard_api::wire::Open;
+use holdfast_shard_api::{Delivery, Principal, Summary};
 
 /// The kind of peer that sent a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{MessageId, Time};
 use holdfast_config::center::messaging::ChannelKind;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::addresses::{AddressRows, StoredFlags};
 
 use super::Inbox;

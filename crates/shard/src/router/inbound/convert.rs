@@ -10,7 +10,7 @@ use holdfast_domain::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
     ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
 };
-use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::addresses::{event_id, message_id};
 use holdfast_text::normalize::line;
 

@@ -6,9 +6,9 @@ use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::{self, AUTOMATIC_EMAILS};
 use holdfast_domain::session::event::Actor;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, RequestError, Summary};
+use holdfast_shard_api::messaging::inbound::{Acknowledged, DropReason};
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 
 use super::Inbox;

@@ -6,9 +6,9 @@ use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::{Actor, Correction};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::messaging::inbound::Acknowledged;
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{Principal, RequestError};
 
 use super::Inbox;
 use super::email::UNMATCHED;

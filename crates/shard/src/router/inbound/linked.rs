@@ -8,9 +8,9 @@ use holdfast_domain::session::event::{Actor, Correction, LinkKind, Linked};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_history::threads::successor;
-use holdfast_shard_api::api::messaging::inbound::Acknowledged;
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, RequestError, Summary};
+use holdfast_shard_api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{Principal, RequestError, Summary};
 
 use super::Inbox;
 use super::email::UNMATCHED;

@@ -31,11 +31,11 @@ use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Rejection;
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     SpamStatus, ThreadState,
 };
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::{BoxFuture, RequestError};
 use holdfast_store::addresses::{AddressBook, AddressRows, Latest};
 
 use super::staff::{NodeRouter, Sender, for_node_routers};

@@ -6,8 +6,8 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::event::ChannelEventKind;
 use holdfast_domain::session::{Head, Rejection, email};
-use holdfast_shard_api::api::messaging::inbound::Acknowledged;
-use holdfast_shard_api::api::{RequestError, Summary};
+use holdfast_shard_api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::{RequestError, Summary};
 
 use super::Inbox;
 use super::email::UNMATCHED;

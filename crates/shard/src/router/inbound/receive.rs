@@ -5,11 +5,11 @@ use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::contact::{Change, ChangeRequest, ContactRequest, Policy};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::ChannelEventKind;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
 };
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::request::Request;
 use holdfast_store::addresses::{AddressRows, Latest, event_id};
 
 use super::consent::{self, Signal};

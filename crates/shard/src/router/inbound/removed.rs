@@ -7,7 +7,7 @@ use holdfast_domain::session::email::{KIND, SUBJECT};
 use holdfast_domain::session::event::{ChannelEvent, ChannelEventKind, HtmlOmitted, MediaRef};
 use holdfast_domain::session::redaction::Quotable;
 use holdfast_history::fingerprints::{Boundary, Fingerprint};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use super::Inbox;
 use super::convert::clipped;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::session::email;
 use holdfast_history::related::Relation;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::SpamStatus;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::SpamStatus;
 use holdfast_store::addresses::SpamMark;
 
 use super::Inbox;

@@ -11,9 +11,9 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_history::threads::successor;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::messaging::inbound::{Acknowledged, DropReason};
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::addresses::{AddressRows, Latest};
 use holdfast_store::erasure::message_ids;
 

@@ -15,10 +15,9 @@ use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::messages::ReplySink;
-use holdfast_shard_api::api::nodes::{Method, Owner};
-use holdfast_shard_api::api::{BoxFuture, Delivery, Mailbox, Principal, Receipt, RequestError, place};
-use holdfast_shard_api::wire;
+use holdfast_shard_api::messages::ReplySink;
+use holdfast_shard_api::nodes::{Method, Owner};
+use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Principal, Receipt, RequestError, place, wire};
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 

@@ -9,9 +9,8 @@ use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use holdfast_base::types::SessionId;
-use holdfast_shard_api::api::nodes::{Owner, Timeout};
-use holdfast_shard_api::api::{Delivery, RequestError};
-use holdfast_shard_api::wire;
+use holdfast_shard_api::nodes::{Owner, Timeout};
+use holdfast_shard_api::{Delivery, RequestError, wire};
 use tokio::sync::Notify;
 
 use super::super::StreamOpen;

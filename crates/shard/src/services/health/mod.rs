@@ -11,7 +11,7 @@ mod tests;
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use holdfast_shard_api::api::health::HealthReport;
+use holdfast_shard_api::health::HealthReport;
 
 /// How many probes the medians cover.
 const PROBES: usize = 7;

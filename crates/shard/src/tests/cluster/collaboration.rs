@@ -8,7 +8,7 @@ use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::{Principal, RequestError, capacity};
+use holdfast_shard_api::{Principal, RequestError, capacity};
 use holdfast_store::rows::embedded::disk::Disk;
 
 use super::super::harness::{Answer, Clock, Node, accepted, center, session, staff};

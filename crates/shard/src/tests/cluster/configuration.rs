@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_config::center::level::{FLOOR, NEWEST};
-use holdfast_shard_api::api::ApplyError;
+use holdfast_shard_api::ApplyError;
 
 use super::super::harness::center;
 use super::fleet::{Fleet, Member};

@@ -13,10 +13,10 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, ActRequest, FromAgent};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::mpsc;
-use holdfast_shard_api::api::nodes::{Method, Peers as _};
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
+use holdfast_shard_api::nodes::{Method, Peers as _};
+use holdfast_shard_api::request::Request;
 use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
+use holdfast_shard_api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
 use holdfast_store::journal::Epoch;
 
 use super::super::harness::{accepted, create_act, customer, session, staff};

@@ -18,10 +18,10 @@ use holdfast_ownership::{
     Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, State, View, apply,
 };
 use holdfast_runtime::{Runtime, SystemRuntime, mpsc, watch};
-use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
-use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
-use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
-use holdfast_shard_api::api::{BoxFuture, SessionRouter, StaffRouter};
+use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
+use holdfast_shard_api::outbound::{NoOutbound, OutboundPort};
+use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_shard_api::{BoxFuture, SessionRouter, StaffRouter};
 use holdfast_store::rows::embedded::Embedded;
 use parking_lot::Mutex;
 use tokio::task::AbortHandle;
@@ -397,7 +397,7 @@ impl Fleet {
 
     /// Whether a node owns a session's shard now.
     pub fn has(&self, name: &str, session: SessionId) -> bool {
-        self.owner(holdfast_shard_api::api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
+        self.owner(holdfast_shard_api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
     }
 
     /// The number of incarnations so far.

@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::mpsc;
-use holdfast_shard_api::api::{Delivery, Mailbox, RequestError, place};
+use holdfast_shard_api::{Delivery, Mailbox, RequestError, place};
 use holdfast_store::journal::keys;
 use holdfast_store::rows::contract::whole;
 use holdfast_store::rows::embedded::Embedded;

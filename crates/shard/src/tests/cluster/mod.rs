@@ -22,8 +22,8 @@ use std::sync::Arc;
 
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_domain::session::event::Event;
-use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
-use holdfast_shard_api::api::{RequestError, StaffRouter};
+use holdfast_shard_api::outbound::{NoOutbound, OutboundPort};
+use holdfast_shard_api::{RequestError, StaffRouter};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;

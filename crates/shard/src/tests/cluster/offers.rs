@@ -6,7 +6,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, MessageId, SessionId};
 use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::{Mailbox, place};
+use holdfast_shard_api::{Mailbox, place};
 
 use super::super::harness::{Node, accepted, session, staff};
 use super::fleet::{Fleet, Member, SHARDS};

@@ -11,7 +11,7 @@ use holdfast_base::types::{Audience, PartyId, SessionId};
 use holdfast_domain::session::event::{Actor, Event, EventKind, StepState};
 use holdfast_domain::session::input::{Act, BotAct};
 use holdfast_domain::session::outbound::{OutboundRequest, Turn};
-use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
+use holdfast_shard_api::outbound::{Answer, OutboundPort, Request};
 use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 
@@ -168,8 +168,7 @@ async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
     loop {
         match node.ask(&customer(), id, (name, None, act.clone())).await {
             Err(
-                holdfast_shard_api::api::RequestError::Unknown
-                | holdfast_shard_api::api::RequestError::Busy { .. },
+                holdfast_shard_api::RequestError::Unknown | holdfast_shard_api::RequestError::Busy { .. },
             ) => {}
             answer => {
                 accepted(&answer);

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use holdfast_shard_api::api::overview::{Overview, SessionFilter};
+use holdfast_shard_api::overview::{Overview, SessionFilter};
 
 use super::super::harness::{accepted, session};
 use super::fleet::Member;

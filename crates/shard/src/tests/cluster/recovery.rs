@@ -8,8 +8,8 @@ use futures_util::future::{join, join_all, select};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, MessageId, Seq, SessionId};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::place::{shard_of_agent, shard_of_session};
-use holdfast_shard_api::api::{Delivery, Mailbox};
+use holdfast_shard_api::place::{shard_of_agent, shard_of_session};
+use holdfast_shard_api::{Delivery, Mailbox};
 
 use super::super::harness::{Node, accepted, customer, session};
 use super::fleet::SHARDS;

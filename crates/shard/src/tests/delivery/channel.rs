@@ -5,8 +5,8 @@ use std::time::Duration;
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_domain::session::event::{DeliveryReason, EventKind, ReceiptStatus};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
-use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
+use holdfast_shard_api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
+use holdfast_shard_api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 
 use super::super::harness::{Node, accepted, auditor, live, staff};
 use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};

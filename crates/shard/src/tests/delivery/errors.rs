@@ -5,9 +5,9 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{DeliveryReason, EventKind, ReceiptStatus};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::RecordQuery;
-use holdfast_shard_api::api::messaging::delivery::Outcome;
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::RecordQuery;
+use holdfast_shard_api::messaging::delivery::Outcome;
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt,
 };
 

@@ -13,10 +13,10 @@ use std::time::Duration;
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::event::{DeliveryRecorded, EventKind};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
-use holdfast_shard_api::api::{StaffRouter, place};
+use holdfast_shard_api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
+use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::outbound::{Answer, OutboundPort, Request};
+use holdfast_shard_api::{StaffRouter, place};
 use holdfast_store::reading;
 use holdfast_store::rows::BoxFuture;
 use holdfast_store::rows::embedded::disk::Disk;
@@ -255,12 +255,8 @@ pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> 
 /// The published records of all targets, including those that no client sees.
 pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
     let by = holdfast_domain::session::event::Actor::System;
-    let system = holdfast_shard_api::api::Principal {
-        by,
-        roles: Vec::new(),
-        units: Vec::new(),
-        is_in_background: false,
-    };
+    let system =
+        holdfast_shard_api::Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let page = node.router.page(system, session, holdfast_base::types::Seq(0), 500).await.unwrap();
     let records = page.events.iter().filter_map(|event| match &event.what {
         EventKind::DeliveryRecorded(record) => Some(record.clone()),

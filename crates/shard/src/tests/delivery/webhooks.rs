@@ -5,8 +5,8 @@ use std::sync::Arc;
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_domain::session::event::{DeliveryOutcome, DeliveryReason};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::RecordQuery;
-use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::RecordQuery;
+use holdfast_shard_api::messaging::delivery::Outcome;
 use parking_lot::Mutex;
 
 use super::super::harness::{Node, accepted, auditor, customer, live, session, staff};

@@ -7,7 +7,7 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundKind};
+use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundKind};
 use holdfast_store::rows::doubles::Fault;
 use holdfast_store::rows::embedded::disk::SeededRng;
 

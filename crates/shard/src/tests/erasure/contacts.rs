@@ -8,7 +8,7 @@ use holdfast_base::types::{ContactId, MessageId, SessionId, Time};
 use holdfast_domain::contact::{
     Change, ChangeRequest, ContactErasure, ContactError, Identify, NewItem, Written,
 };
-use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_store::changes::{ChangeState, FeedScan, Subject};
 use holdfast_store::rows::Table;
 use holdfast_store::rows::doubles::Fault;

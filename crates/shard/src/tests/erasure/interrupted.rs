@@ -6,8 +6,8 @@ use std::sync::atomic::Ordering;
 
 use futures_util::future::{Either, join, select};
 use holdfast_base::types::JournalId;
-use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{RecordQuery, RequestError};
+use holdfast_shard_api::request::Request;
+use holdfast_shard_api::{RecordQuery, RequestError};
 use holdfast_store::rows::Table;
 use holdfast_store::rows::doubles::Fault;
 

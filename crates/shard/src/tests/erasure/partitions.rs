@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_domain::session::input::Act;
 use holdfast_history::records::month;
-use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::RecordQuery;
 use holdfast_store::changes::{List, ListWalk, Subject};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::record::{self, index_key, index_partition};

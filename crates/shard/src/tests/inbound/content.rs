@@ -6,10 +6,10 @@ use holdfast_domain::session::ParkStage;
 use holdfast_domain::session::content::{Answer, Rich};
 use holdfast_domain::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage,
 };
-use holdfast_shard_api::api::{Delivery, Mailbox};
+use holdfast_shard_api::{Delivery, Mailbox};
 
 use super::super::harness::{accepted, auditor, staff};
 use super::{Inbox, stored, text, with_inbox};

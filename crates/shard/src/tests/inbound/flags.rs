@@ -2,9 +2,7 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_shard_api::api::messaging::inbound::{
-    Acknowledged, Block, DropReason, InboundEvent, InboundKind,
-};
+use holdfast_shard_api::messaging::inbound::{Acknowledged, Block, DropReason, InboundEvent, InboundKind};
 
 use super::{Inbox, KIM, stored, text, with_inbox};
 

@@ -11,8 +11,8 @@ use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Phase, Rejection};
 use holdfast_runtime::SystemRuntime;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, auditor, center, live};
@@ -147,7 +147,7 @@ impl Inbox {
     /// Closes a conversation, and waits until only its record is left.
     async fn archive(&self, session: SessionId) {
         self.close(session).await;
-        let (to, _from) = holdfast_shard_api::api::Mailbox::open(4_096);
+        let (to, _from) = holdfast_shard_api::Mailbox::open(4_096);
         until(async || {
             let page = self.node.router.page(auditor(), session, Default::default(), 1).await.unwrap();
             let attached = || self.node.router.attach(auditor(), session, page.next, to.clone());

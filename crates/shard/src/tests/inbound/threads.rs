@@ -7,11 +7,11 @@ use holdfast_domain::contact::{ChannelAddress, Identifier};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,
 };
-use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::request::Request;
 use holdfast_store::addresses::{AddressBook, Latest};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::embedded::disk::Disk;

@@ -10,7 +10,7 @@ use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, Se
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
 use holdfast_domain::stored;
-use holdfast_shard_api::api::{RequestError, place};
+use holdfast_shard_api::{RequestError, place};
 use holdfast_store::journal::record::{RecordHead, put_head};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::{Mutation, Table};

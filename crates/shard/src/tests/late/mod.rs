@@ -14,7 +14,7 @@ use std::sync::Arc;
 use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::Rejection;
-use holdfast_shard_api::api::{RequestError, place};
+use holdfast_shard_api::{RequestError, place};
 use holdfast_store::journal::lists::{ListPosition, list, stamp};
 use holdfast_store::journal::{Epoch, claim, keys};
 use holdfast_store::rows::embedded::disk::Disk;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 use holdfast_base::types::JournalId;
 use holdfast_runtime::SystemRuntime;
-use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::RecordQuery;
 use holdfast_store::rows::Table;
 use holdfast_store::rows::embedded::disk::Disk;
 

@@ -62,7 +62,7 @@ fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
         let centers = Centers::new(SecretDirectory::default());
         let levels = Levels::single(clock.runtime());
         let text = center().replace("[agent.ann]", "[agent.anna]");
-        let access = holdfast_shard_api::api::access::Access::default();
+        let access = holdfast_shard_api::access::Access::default();
         versions::apply(
             (&*store, &*clock.runtime()),
             (&centers, &levels),

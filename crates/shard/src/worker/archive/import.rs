@@ -10,8 +10,8 @@ use holdfast_history::reading::{self, Opened};
 use holdfast_history::records::{index_names, month};
 use holdfast_history::{threads, workbins};
 use holdfast_runtime::Runtime;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::background::import::{
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::background::import::{
     RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
 };
 use holdfast_store::journal::keys;

@@ -9,8 +9,8 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, Input};
 use holdfast_domain::session::{Head, Session};
 use holdfast_history::related::Relation;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::outbound::ActionCall;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::outbound::ActionCall;
 use holdfast_store::rows::ReadError;
 
 use super::delivery::report;

@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{AgentId, Alert, Invitation, Role};
 use holdfast_domain::agent::event::{AgentInput, WorkbinAlert};
-use holdfast_shard_api::api::messages::ToAgent;
+use holdfast_shard_api::messages::ToAgent;
 
 use crate::worker::Worker;
 use crate::worker::journal::{NoteContent, NoteTopic, OpenJournal};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::limits;
 use holdfast_base::types::Seq;
 use holdfast_domain::session::email;
-use holdfast_shard_api::api::outbound::Download;
+use holdfast_shard_api::outbound::Download;
 
 use crate::worker::journal::{Journals, OpenJournal};
 use crate::worker::{Completion, Key, Worker};

@@ -8,7 +8,7 @@ use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_domain::session::event::{Actor, FollowUpResolved};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{FollowUpReason, Head, Session};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use crate::services::NodeServices;
 use crate::worker::Worker;

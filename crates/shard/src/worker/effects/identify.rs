@@ -9,8 +9,8 @@ use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{Actor, Identified};
 use holdfast_domain::session::input::Act;
 use holdfast_history::claims;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_store::rows::Batch;
 
 use crate::worker::journal::{Journals, OpenJournal, PendingInput};

@@ -18,7 +18,7 @@ use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::agent::{AgentEffect, PendingAgentEffect};
 use holdfast_domain::session::Effect;
 use holdfast_domain::session::input::FromAgent;
-use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use holdfast_shard_api::messages::{ToAgent, ToMatchmaker, ToSession};
 use holdfast_store::journal::record::put_head;
 
 use super::Worker;

@@ -13,7 +13,7 @@ use holdfast_domain::session::outbound::{EndedAction, EntryKind, OutboundRequest
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{OutboundId, Session};
 use holdfast_history::reading;
-use holdfast_shard_api::api::outbound::{Answer, Request};
+use holdfast_shard_api::outbound::{Answer, Request};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 

@@ -7,7 +7,7 @@ use holdfast_domain::session::event::{Actor, Correction, FollowUpResolved, LinkK
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Session, return_wait};
 use holdfast_history::related::Relation;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use crate::services::NodeServices;
 use crate::worker::Worker;

@@ -6,8 +6,8 @@ use holdfast_base::limits;
 use holdfast_base::types::routing::{Estimate, RequestId, RoutingRequest};
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_domain::session::{Effect, Queues};
-use holdfast_shard_api::api::messages::ToMatchmaker;
-use holdfast_shard_api::api::queues::QueueStats;
+use holdfast_shard_api::messages::ToMatchmaker;
+use holdfast_shard_api::queues::QueueStats;
 
 use crate::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
 use crate::worker::{Key, Worker, wait_metrics};

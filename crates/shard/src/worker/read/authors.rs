@@ -10,7 +10,7 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{Ephemeral, Level, Reader};
 use holdfast_history::reading;
-use holdfast_shard_api::api::{EventPage, PartyInfo};
+use holdfast_shard_api::{EventPage, PartyInfo};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 

@@ -3,7 +3,7 @@
 use holdfast_base::types::Seq;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use crate::worker::journal::{Item, OpenJournal};
 

@@ -2,7 +2,7 @@
 
 use holdfast_domain::session::event::Actor;
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::{RequestError, Summary};
+use holdfast_shard_api::{RequestError, Summary};
 
 use super::super::{Completion, Worker};
 

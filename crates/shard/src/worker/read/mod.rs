@@ -18,10 +18,8 @@ use holdfast_domain::session::event::{Actor, Event, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Phase, Reader, Rejection, Session};
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::messages::{Query, ToSession};
-use holdfast_shard_api::api::{
-    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError,
-};
+use holdfast_shard_api::messages::{Query, ToSession};
+use holdfast_shard_api::{AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError};
 use holdfast_store::rows::ReadError;
 pub(super) use originals::Originals;
 

@@ -8,7 +8,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{Role, Seq, Time};
 use holdfast_domain::session::event::{Actor, Event};
 use holdfast_domain::session::{Reader, Session};
-use holdfast_shard_api::api::{Delivery, Mailbox, Original, Principal};
+use holdfast_shard_api::{Delivery, Mailbox, Original, Principal};
 
 /// The most recent originals, oldest first.
 #[derive(Debug, Default)]

@@ -2,8 +2,8 @@
 //! request does not count as use of the journal.
 
 use holdfast_history::journals::chain_up_to;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messages::PublishedQuery;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messages::PublishedQuery;
 use holdfast_store::journal::epoch_start::Chain;
 
 use crate::worker::journal::{Journals, OpenJournal};

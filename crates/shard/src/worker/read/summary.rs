@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use holdfast_config::center::Center;
 use holdfast_domain::session::{Level, Reader, Session};
-use holdfast_shard_api::api::staffing::Staffing;
-use holdfast_shard_api::api::{RequestError, Summary};
+use holdfast_shard_api::staffing::Staffing;
+use holdfast_shard_api::{RequestError, Summary};
 
 use crate::worker::journal::OpenJournal;
 

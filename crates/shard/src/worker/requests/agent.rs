@@ -6,8 +6,8 @@ use holdfast_base::types::{Invitation, Seq, SessionId};
 use holdfast_domain::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
 use holdfast_domain::agent::{AgentDraft, AgentReceipt, AgentRejection};
 use holdfast_history::reading::HeldBefore;
-use holdfast_shard_api::api::messages::{Reply, ToAgent, ToMatchmaker};
-use holdfast_shard_api::api::{Delivery, Receipt, RequestError};
+use holdfast_shard_api::messages::{Reply, ToAgent, ToMatchmaker};
+use holdfast_shard_api::{Delivery, Receipt, RequestError};
 use holdfast_store::journal::ids::{IdLookup, hash};
 
 use crate::worker::Worker;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use holdfast_base::types::Seq;
 use holdfast_domain::session::event::Event;
 use holdfast_history::reading;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messages::ToSession;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messages::ToSession;
 use holdfast_store::rows::ReadError;
 
 use crate::worker::journal::{Item, Journals, OpenJournal, PendingInput, Recent};

@@ -8,7 +8,7 @@ use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::links::LinkCheck;
 use holdfast_history::reading;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use super::Request;
 use crate::worker::journal::{Journals, OpenJournal};

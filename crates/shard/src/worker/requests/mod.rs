@@ -20,8 +20,8 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, Pull};
 use holdfast_domain::session::input::{Act, ActRequest, FromAgent, Input};
 use holdfast_domain::session::{Decision, DecisionContext, Draft, Phase, Rejection, Session};
 use holdfast_history::idempotency;
-use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::messages::{Reply, ToAgent, ToSession};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 use holdfast_store::journal::ids::{IdLookup, hash};
 use holdfast_store::rows::WriteRejection;
 
@@ -377,7 +377,7 @@ impl Worker {
                     continue;
                 };
                 let preview = if reader.may_preview() { preview.clone() } else { None };
-                follower.to.put(holdfast_shard_api::api::Delivery::Typing {
+                follower.to.put(holdfast_shard_api::Delivery::Typing {
                     session,
                     party: ephemeral.party,
                     agent: ephemeral.agent.clone().map(Box::new),

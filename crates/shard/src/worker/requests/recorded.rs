@@ -5,7 +5,7 @@ use holdfast_base::types::JournalId;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_history::{idempotency, reading};
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::Request;
 use super::id_search::masks_for_retry;

@@ -8,7 +8,7 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{BotProposal, CallOutcome};
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::OutboundRequest;
-use holdfast_shard_api::api::outbound::{ActionCall, Answer, OutboundPort, Request};
+use holdfast_shard_api::outbound::{ActionCall, Answer, OutboundPort, Request};
 use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use holdfast_ownership::{Answer, Command, View};
 use holdfast_runtime::watch;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown};
 
 use super::{Log, Seen};
 use crate::world::Gate;

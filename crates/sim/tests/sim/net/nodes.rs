@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard::router::PeerServer;
+use holdfast_shard_api::StaffRouter;
 use parking_lot::Mutex;
 
 use crate::log::LogClient;

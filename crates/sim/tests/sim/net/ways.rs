@@ -9,8 +9,8 @@ use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_runtime::{Runtime as _, mpsc};
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::nodes::{Method, NoResponse, Peers};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
 
 use super::{Net, Node, Nodes};
 

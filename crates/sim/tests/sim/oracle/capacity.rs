@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::types::{AgentId, JournalId, Purpose, ReservationId, Terms};
 use holdfast_domain::agent::event::AgentEventKind;
 use holdfast_domain::stored;
-use holdfast_shard_api::api::AgentSummary;
+use holdfast_shard_api::AgentSummary;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::Table;
 

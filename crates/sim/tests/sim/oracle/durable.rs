@@ -7,7 +7,7 @@ use holdfast_base::types::MessageId;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::{Receipt, RequestError};
+use holdfast_shard_api::{Receipt, RequestError};
 
 use super::Session;
 

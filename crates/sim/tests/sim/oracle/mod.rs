@@ -36,7 +36,7 @@ use std::sync::Arc;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError};
+use holdfast_shard_api::{AgentSummary, Principal, Receipt, RequestError};
 use parking_lot::Mutex;
 
 use crate::store::Store;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::MessageId;
 use holdfast_domain::session::event::Event;
-use holdfast_shard_api::api::{Receipt, RequestError};
+use holdfast_shard_api::{Receipt, RequestError};
 
 use super::Session;
 

@@ -1,8 +1,8 @@
 //! Guarantee P5: only one owner acknowledges messages. Two owners would assign the same seq to different
 //! messages.
 
-use holdfast_shard_api::api::Receipt;
 use holdfast_base::types::MessageId;
+use holdfast_shard_api::Receipt;
 
 use super::Session;
 

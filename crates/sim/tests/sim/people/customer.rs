@@ -4,7 +4,7 @@
 use holdfast_base::types::{Audience, SessionId};
 use holdfast_domain::session::event::AfterLeave;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::{Receipt, RequestError};
+use holdfast_shard_api::{Receipt, RequestError};
 
 use super::words::{ask, create_act, customer, message};
 use super::{ClientEnv, follower};

@@ -8,7 +8,7 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Phase;
 use holdfast_runtime::mpsc;
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
+use holdfast_shard_api::{Delivery, Mailbox, Principal, RequestError};
 
 use super::ClientEnv;
 use crate::net::Node;

@@ -16,7 +16,7 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_shard_api::api::{BoxFuture, Principal, Receipt, RequestError, StaffRouter, place};
+use holdfast_shard_api::{BoxFuture, Principal, Receipt, RequestError, StaffRouter, place};
 
 use crate::coverage::Coverage;
 use crate::log::Log;

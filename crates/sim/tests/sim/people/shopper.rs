@@ -3,7 +3,7 @@
 use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 use holdfast_domain::session::event::{ActionCommand, ActionEvent, ActionStep, Actor, EventKind};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use super::ClientEnv;
 use super::words::{self, SUPERVISOR, ask, create_act, customer, message};

@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Seq, SessionId
 use holdfast_config::center::StaffRole;
 use holdfast_domain::session::event::{Actor, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 /// Three services: `quick` for active customers, `slow` for those whose sessions become dormant, and `shop` for
 /// actions.

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::stored::decode_agent;
-use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::journal::keys;
 use holdfast_store::journal::record::{RecordHead, part_key};
 use holdfast_store::rows::{ReadError, Rows, Slice, Table};

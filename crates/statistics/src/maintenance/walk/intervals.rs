@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::JournalId;
 use holdfast_reports::{IntervalRow, Quarter};
-use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::background::SourceError;
 use holdfast_store::rows::Rows;
 
 use super::{Days, JOURNALS_PER_STEP, Position};

@@ -16,7 +16,7 @@ use std::collections::btree_map::Entry;
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId, Time};
 use holdfast_reports::{Day, Quarter};
-use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::{Change, FeedScan, List, ListWalk, Subject};
 use holdfast_store::rows::Rows;
 

@@ -8,8 +8,8 @@ use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize};
 
 use holdfast_runtime::Runtime as _;
 use holdfast_runtime::paused::Clock;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob as _};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{Lease, MaintenanceJob as _};
 use holdfast_statistics::export::{Location, NightlyExport};
 use holdfast_store::changes::ChangeState;
 use parking_lot::Mutex;

@@ -18,10 +18,10 @@ use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
 use holdfast_sample::{Plan, fill};
 use holdfast_shard::start;
-use holdfast_shard_api::api::background::{
+use holdfast_shard_api::background::{
     Journal, JournalSource, Lease, MaintenanceJob, SourceError, SourceResult,
 };
-use holdfast_shard_api::api::{BoxFuture, StaffRouter};
+use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_statistics::aggregate::Summary;
 use holdfast_statistics::maintenance::{
     Check, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,

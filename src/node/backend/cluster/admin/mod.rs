@@ -17,7 +17,7 @@ use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_shard::membership::HealthWatch;
 use holdfast_shard::takeovers::TakeoverLog;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use holdfast_store::rows::{self, Rows, WriteRejection};
 
 use super::figures;

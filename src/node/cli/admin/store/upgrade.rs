@@ -16,7 +16,7 @@ use holdfast_history::record_pages::RecordLists;
 use holdfast_outbound::decisions::DecisionLog;
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::generation;
-use holdfast_shard_api::api::{Principal, RecordQuery};
+use holdfast_shard_api::{Principal, RecordQuery};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use holdfast_store::rows::Rows;
 use indicatif::{ProgressBar, ProgressStyle};

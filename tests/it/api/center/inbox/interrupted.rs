@@ -13,8 +13,8 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 use holdfast_store::rows::doubles::{Fault, FaultyRows, Memory};
 use serde_json::{Value, json};
 

@@ -10,8 +10,8 @@ use holdfast_domain::session::event::Event;
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::background::{Scan, SourceError};
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::background::{Scan, SourceError};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use serde_json::{Value, json};
 

@@ -21,8 +21,8 @@ use holdfast_domain::contact::Contact;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::NewErasure;
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::background::supplied::supplied_by;
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::background::supplied::supplied_by;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

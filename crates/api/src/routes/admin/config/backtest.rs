@@ -14,7 +14,7 @@ use holdfast_config_editor::{Caller, Edit, Finding, Proposal, Snapshot};
 use holdfast_domain::session::rules::RuleReplay;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::{self, Moment};
-use holdfast_shard_api::api::background::JournalSource;
+use holdfast_shard_api::background::JournalSource;
 use holdfast_store::changes::{List, ListWalk, Listed, Subject};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

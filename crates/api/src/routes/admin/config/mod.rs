@@ -17,7 +17,7 @@ use axum::middleware::Next;
 use axum::response::Response;
 use holdfast_config_editor::Snapshot;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;

@@ -12,7 +12,7 @@ use holdfast_config_editor::{Caller, Change, Changes, Edit, Finding, Proposal, R
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
-use holdfast_shard_api::api::{ApplyError, StaffRouter};
+use holdfast_shard_api::{ApplyError, StaffRouter};
 use holdfast_text::normalize::line;
 use serde::Serialize;
 use serde_json::json;

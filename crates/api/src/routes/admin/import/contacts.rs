@@ -11,7 +11,7 @@ use holdfast_domain::contact::{
     is_placeholder, limits,
 };
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
 use holdfast_text::normalize::fold;
 

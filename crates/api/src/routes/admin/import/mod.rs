@@ -19,7 +19,7 @@ use axum::http::request::Parts;
 use axum::response::Response;
 use holdfast_config::center::{Center, meant};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, Row, Sheet, SheetError};
 
 use self::json::{ImportPasswords, ImportPreview, ImportRequest, ImportResult};

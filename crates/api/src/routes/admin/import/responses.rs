@@ -9,7 +9,7 @@ use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::{ApplyError, Document};
+use holdfast_shard_api::{ApplyError, Document};
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
 use holdfast_text::normalize::{fold, lines};
 

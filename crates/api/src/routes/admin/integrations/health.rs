@@ -12,7 +12,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::health::{Health, Kind, Snapshot};
-use holdfast_shard_api::api::background::JournalSource;
+use holdfast_shard_api::background::JournalSource;
 use holdfast_store::journal::record::index_partition;
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Table};

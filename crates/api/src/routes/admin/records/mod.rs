@@ -16,7 +16,7 @@ use holdfast_records::api::{
 use holdfast_records::archive::Filter;
 use holdfast_records::entry::Section;
 use holdfast_records::server::{FileStore, Options, Records};
-use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::StaffRouter;
 
 use super::LargeBody;
 use crate::http::params::{FLAG, choice};

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::limits::POLL_SECONDS;
-use holdfast_shard_api::api::BoxFuture;
+use holdfast_shard_api::BoxFuture;
 use serde_json::Value;
 
 use super::clients::prefix_of;

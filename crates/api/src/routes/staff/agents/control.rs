@@ -10,7 +10,7 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::{acts, bodies};
-use holdfast_shard_api::api::{Receipt, RequestError};
+use holdfast_shard_api::{Receipt, RequestError};
 use holdfast_text::normalize::line;
 use serde::Deserialize;
 use utoipa::ToSchema;

@@ -21,7 +21,7 @@ use holdfast_outbound::json::frames::{AgentState, OfferDetails};
 use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::{acts, bodies};
 use holdfast_runtime::mpsc;
-use holdfast_shard_api::api::{AgentSummary, Delivery, Mailbox, Principal};
+use holdfast_shard_api::{AgentSummary, Delivery, Mailbox, Principal};
 use holdfast_text::normalize::line;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -7,7 +7,7 @@ use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::flow::templates::Context;
 use holdfast_domain::contact::{Contact, Written};
 use holdfast_outbound::json::errors::Problem;
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 
 use super::bodies::IdentifySession;
 use super::input::{Sanitizer, contact_id};

@@ -5,7 +5,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::Recipient;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::channel::OfferedTemplate;
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 use serde::Serialize;
 use utoipa::ToSchema;
 

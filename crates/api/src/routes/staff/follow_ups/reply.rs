@@ -14,7 +14,7 @@ use holdfast_domain::session::event::{Actor, Reopened, SessionInit, StartOnChann
 use holdfast_domain::session::input::Act;
 use holdfast_outbound::json::acts::messaging;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

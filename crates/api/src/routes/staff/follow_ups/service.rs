@@ -6,8 +6,8 @@ use holdfast_base::limits;
 use holdfast_config::center::Center;
 use holdfast_config_editor::Finding;
 use holdfast_domain::session::Head;
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::parking::Paging;
 
 use crate::policy::Caller;
 

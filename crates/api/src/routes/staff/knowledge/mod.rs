@@ -6,7 +6,7 @@ mod changes;
 
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::Error;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_store::rows::{WriteError, WriteRejection};
 
 pub use self::assist::AssistLimit;

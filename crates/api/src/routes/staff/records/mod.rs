@@ -20,7 +20,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_outbound::json::responses::session::{RecordHead, Transcript};
 use holdfast_search::Hit;
-use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_shard_api::{RecordPage, RecordQuery};
 use holdfast_store::contacts::HistoryCursor;
 use holdfast_text::normalize::fold;
 

@@ -9,7 +9,7 @@ use holdfast_indexer::{Key, state_filter};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_search::{Filter, Hit, Query, Request};
-use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_shard_api::{RecordPage, RecordQuery};
 use holdfast_text::normalize::fold;
 use serde::Serialize;
 use utoipa::ToSchema;

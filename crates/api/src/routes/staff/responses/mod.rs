@@ -14,7 +14,7 @@ use holdfast_base::types::{Audience, SessionId};
 use holdfast_domain::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::{NewVersion, Written};
-use holdfast_shard_api::api::{ApplyError, Document};
+use holdfast_shard_api::{ApplyError, Document};
 use holdfast_text::encoding;
 use serde::Serialize;
 use utoipa::ToSchema;

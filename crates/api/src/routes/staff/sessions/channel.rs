@@ -12,7 +12,7 @@ use holdfast_outbound::json::responses::channel::{
     OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel,
 };
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::Summary;
 
 use crate::policy::{Caller, Session};
 use crate::resource::{Routes, SharedState, handlers};

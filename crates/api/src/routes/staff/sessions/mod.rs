@@ -26,7 +26,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::session::SessionStatus;
 use holdfast_outbound::json::responses::{Invited, Written};
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::Receipt;
 use holdfast_text::normalize::line;
 
 use crate::acts::email::{EmailForm, OrEmail};

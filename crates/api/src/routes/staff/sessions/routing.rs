@@ -9,7 +9,7 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::routing::{SessionRouting, VisibleNames};
-use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::Principal;
 
 use crate::policy::{ApiState, Caller, Permission, Session};
 use crate::resource::{Routes, SharedState, handlers};

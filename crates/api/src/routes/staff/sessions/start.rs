@@ -15,8 +15,8 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::{messaging, required};
 use holdfast_outbound::json::bodies::StaffCreate;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::messaging::inbound::{ChannelInbox, ThreadState};
-use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::messaging::inbound::{ChannelInbox, ThreadState};
+use holdfast_shard_api::{Principal, Receipt, RequestError};
 use holdfast_text::normalize::fold;
 use holdfast_text::phone;
 

@@ -24,7 +24,7 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::SignedIn;
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use holdfast_text::normalize::line;
 
 use self::by_password::Credentials;

@@ -11,8 +11,8 @@ use holdfast_indexer::{Key, unanswered_filter};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_search::{Filter, Request};
-use holdfast_shard_api::api::RecordQuery;
-use holdfast_shard_api::api::background::{Scan, SourceError};
+use holdfast_shard_api::RecordQuery;
+use holdfast_shard_api::background::{Scan, SourceError};
 use serde::Serialize;
 use utoipa::ToSchema;
 

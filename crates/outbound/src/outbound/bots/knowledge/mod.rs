@@ -16,7 +16,7 @@ use holdfast_domain::session::outbound::{ANSWERS_EMAIL, EntryKind, TranscriptEnt
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::texts::{self, Texts};
-use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::outbound::Answer;
 use holdfast_text::courtesy::{is_courtesy, is_greeting};
 use holdfast_text::matching::{Match, contains_phrase, match_choice, search_key};
 

@@ -8,7 +8,7 @@ use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::MediaRef;
 use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES, FileLocation, Headers};
-use holdfast_shard_api::api::outbound::Download;
+use holdfast_shard_api::outbound::Download;
 
 use super::imap::Connection;
 use super::receive::{Arrival, present};

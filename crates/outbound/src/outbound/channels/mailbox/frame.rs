@@ -14,8 +14,8 @@ use holdfast_domain::session::Session;
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::email::{REPLY_CC, addresses};
 use holdfast_domain::session::event::{Actor, DeliveryOutcome, Event, EventKind, LinkKind};
-use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
-use holdfast_shard_api::api::{RequestError, Summary};
+use holdfast_shard_api::messaging::delivery::OutgoingMessage;
+use holdfast_shard_api::{RequestError, Summary};
 
 use super::capabilities;
 use super::quoted::EARLIER_EVENTS;

@@ -57,8 +57,8 @@ use holdfast_domain::session::email::CONTENT_BYTES;
 use holdfast_domain::session::event::CHANNEL_TEXT_BYTES;
 use holdfast_mail::{Dmarc, Headers, TrustedServer};
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::BoxFuture;
-use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use tokio::sync::RwLock;
 
 pub(super) use self::download::Downloads;

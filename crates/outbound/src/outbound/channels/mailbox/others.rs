@@ -3,7 +3,7 @@
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::email as keys;
 use holdfast_mail::{Dmarc, Email, Kind, ReplyToken, TokenKey};
-use holdfast_shard_api::api::messaging::inbound::InboundEvent;
+use holdfast_shard_api::messaging::inbound::InboundEvent;
 
 use super::dmarc;
 use super::origin::Origin;

@@ -10,7 +10,7 @@ use holdfast_domain::session::content::Rich;
 use holdfast_domain::session::event::{Actor, EventKind, Notice};
 use holdfast_domain::session::forward;
 use holdfast_mail::{Email, Thread};
-use holdfast_shard_api::api::{EventPage, RequestError};
+use holdfast_shard_api::{EventPage, RequestError};
 
 use super::capabilities;
 use crate::outbound::channels::outgoing::content;

@@ -11,8 +11,8 @@ use holdfast_domain::session::event::{Actor, CHANNEL_FILES, Redirect};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, SpamStatus,
 };
 use jiff::Timestamp;

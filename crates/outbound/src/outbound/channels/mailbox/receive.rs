@@ -12,7 +12,7 @@ use holdfast_mail::{
     Body, Dmarc, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable,
     lines_below_headers,
 };
-use holdfast_shard_api::api::messaging::inbound::{
+use holdfast_shard_api::messaging::inbound::{
     CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
 

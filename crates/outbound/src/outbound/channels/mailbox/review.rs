@@ -12,8 +12,8 @@ use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::contact::{ChannelAddress, Identifier, IdentifierKind};
 use holdfast_domain::session::email as keys;
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::{InboundKind, SpamStatus};
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::{InboundKind, SpamStatus};
 use holdfast_store::contacts::{ContactReader, Hasher};
 
 use super::imap::{Connection, timed_out};

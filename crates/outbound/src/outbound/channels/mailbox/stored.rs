@@ -10,8 +10,8 @@ use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::{Rejection, email as keys};
 use holdfast_history::threads::successor;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::InboundEvent;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::InboundEvent;
 use holdfast_store::addresses::AddressBook;
 use holdfast_store::contacts::Hasher;
 

@@ -5,7 +5,7 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email as keys;
 use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_ID, Thread, TokenKey, Topic};
-use holdfast_shard_api::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
 
 use super::origin::Origin;
 use super::receive::{Arrival, Intake, Review, is_same, present};

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_channel_adapters::Reason;
-use holdfast_shard_api::api::{BoxFuture, RequestError};
+use holdfast_shard_api::{BoxFuture, RequestError};
 use holdfast_store::journal::record::index_partition;
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, Table};

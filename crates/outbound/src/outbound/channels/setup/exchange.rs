@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_channel_adapters::Finding;
 use holdfast_domain::session::event::{Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 use serde::{Deserialize, Serialize};
 
 use super::Checked;

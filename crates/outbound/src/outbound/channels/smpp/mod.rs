@@ -12,7 +12,7 @@ use futures_util::future::join_all;
 use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
-use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
+use holdfast_shard_api::messaging::delivery::OutgoingMessage;
 use holdfast_smpp::{Alphabet, Bind, Segment, Settings, Timing};
 use holdfast_store::rows::Rows;
 use parking_lot::Mutex;

@@ -8,9 +8,9 @@ use std::sync::atomic::Ordering::SeqCst;
 use futures_util::future::{join, join_all};
 use holdfast_base::types::{ContactId, Time};
 use holdfast_domain::contact::{Contact, Identifier, Identify, SessionFacts, matching};
-use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::api::contacts::DirectoryError;
-use holdfast_shard_api::api::place::shard_of_directory;
+use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::contacts::DirectoryError;
+use holdfast_shard_api::place::shard_of_directory;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::super::fleet::SHARDS;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use futures_util::future::{join, join_all};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{DeliveryOutcome, DeliveryRecorded, TargetId, TargetKind};
-use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::RequestError;
 
 use super::super::super::delivery::{
     CHANNEL, Call, Receiver, WEBHOOK, configure, open_on_channel, records, until,

@@ -6,8 +6,8 @@ use futures_util::future::{join, join_all};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{EventKind, FollowUpResolved};
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::parking::Paging;
 
 use super::super::super::delivery::until;
 use super::super::super::harness::{Node, accepted, auditor, customer, session};

@@ -8,8 +8,8 @@ mod writes;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::session::{Rejection, Session};
 use holdfast_runtime::oneshot;
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messages::ErasureOrder;
+use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messages::ErasureOrder;
 use holdfast_store::erasure::Marker;
 
 use self::steps::{Erasure, Prepared};

@@ -6,8 +6,8 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Head, Rejection};
-use holdfast_shard_api::api::messages::ToSession;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::messages::ToSession;
+use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::erasure::Stub;
 
 use crate::worker::journal::PendingInput;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_shard_api::api::messaging::delivery::{Deferral, Outcome};
+use holdfast_shard_api::messaging::delivery::{Deferral, Outcome};
 
 /// The shortest backoff, in milliseconds.
 const BACKOFF_MIN: u64 = 1_000;

@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{Decision, NextSend, Reader, Session};
-use holdfast_shard_api::api::messaging::delivery::{
+use holdfast_shard_api::messaging::delivery::{
     AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
     TypingIndicator,
 };

@@ -29,8 +29,8 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::{NextSend, Phase, Session, TargetState};
-use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload};
-use holdfast_shard_api::api::outbound::OutboundPort;
+use holdfast_shard_api::messaging::delivery::{Attempt, Outcome, Payload};
+use holdfast_shard_api::outbound::OutboundPort;
 use holdfast_store::rows::BoxFuture;
 
 pub(crate) use self::meter::{

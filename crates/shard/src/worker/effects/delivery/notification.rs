@@ -9,7 +9,7 @@ use holdfast_domain::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
 };
 use holdfast_domain::session::input::Input;
-use holdfast_shard_api::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
+use holdfast_shard_api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
 use holdfast_store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX, Backoff};

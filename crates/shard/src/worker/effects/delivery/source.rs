@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{Reader, Session};
 use holdfast_history::reading;
-use holdfast_shard_api::api::messaging::delivery::{Author, Deferral, Outcome};
+use holdfast_shard_api::messaging::delivery::{Author, Deferral, Outcome};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 

@@ -10,7 +10,7 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{Phase, Reader};
-use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
+use holdfast_shard_api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
 use holdfast_store::rows::BoxFuture;
 
 use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX};

@@ -20,7 +20,7 @@ use holdfast_outbound::decisions::{self, Decision};
 use holdfast_outbound::json::bodies::TextRange;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
-use holdfast_shard_api::api::{Principal, Receipt, RequestError, StaffRouter};
+use holdfast_shard_api::{Principal, Receipt, RequestError, StaffRouter};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -8,7 +8,7 @@ use holdfast_domain::session::event::{CharRange, EventKind};
 use holdfast_domain::session::redaction::Inheritable;
 use holdfast_history::related::Relation;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::Receipt;
 
 use super::{Redactor, Selection, find_event};
 use crate::policy::Redactable;

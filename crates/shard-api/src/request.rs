@@ -12,12 +12,12 @@ use holdfast_store::erasure::Marker;
 use holdfast_store::journal::Epoch;
 use holdfast_store::journal::epoch_start::Chain;
 
-use super::background::erasure::ErasureRequest;
-use super::background::import::{RecordImport, RecordImported};
-use super::health::HealthReport;
-use super::overview::Overview;
-use super::queues::QueueStatus;
-use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
+use crate::background::erasure::ErasureRequest;
+use crate::background::import::{RecordImport, RecordImported};
+use crate::health::HealthReport;
+use crate::overview::Overview;
+use crate::queues::QueueStatus;
+use crate::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
 
 /// A request to an owner.
 #[rustfmt::skip]

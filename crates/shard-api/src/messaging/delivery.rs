@@ -1,4 +1,4 @@
-//! What the worker passes to [`OutboundPort::deliver`](crate::api::outbound::OutboundPort::deliver),
+//! What the worker passes to [`OutboundPort::deliver`](crate::outbound::OutboundPort::deliver),
 //! and what it gets back. The port makes one attempt. The worker retries, keeps the order and records the
 //! outcome.
 

@@ -7,7 +7,7 @@ pub use holdfast_ownership::View;
 use holdfast_ownership::{Answer, Command};
 use holdfast_runtime::watch;
 
-use crate::api::BoxFuture;
+use crate::BoxFuture;
 
 /// The outcome of a proposal is unknown. Proposals are idempotent, so a retry is safe.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use holdfast_base::limits;
 
-use super::BoxFuture;
+use crate::BoxFuture;
 
 /// A shard's owner, according to this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +58,7 @@ impl<T: SharedOwners> Owners for Arc<T> {
 /// The kind of a call to another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// A [`super::request::Request`], whose response is a [`crate::wire::Answer`].
+    /// A [`crate::request::Request`], whose response is a [`crate::wire::Answer`].
     Call,
     /// A [`crate::wire::PeerNote`]. The response is empty.
     Note,

@@ -5,7 +5,7 @@ use holdfast_domain::contact::{
 };
 use holdfast_runtime::oneshot;
 
-use super::RequestError;
+use crate::RequestError;
 
 /// A request in the directory's inbox. If `reply` is dropped, the directory has ended.
 #[derive(Debug)]

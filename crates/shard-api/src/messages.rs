@@ -14,8 +14,8 @@ use holdfast_runtime::oneshot;
 use holdfast_store::erasure::Marker;
 use holdfast_store::journal::epoch_start::Chain;
 
-use crate::api::background::erasure::ErasureRequest;
-use crate::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
+use crate::background::erasure::ErasureRequest;
+use crate::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
 
 /// Where the result of an act is sent.
 #[derive(Debug)]
@@ -36,7 +36,7 @@ impl Reply {
         match self {
             Self::Once(to) => drop(to.send(result)),
             Self::Mail(to, tag) => {
-                to.put(crate::api::Delivery::Answer { tag, result });
+                to.put(crate::Delivery::Answer { tag, result });
             }
             Self::Sink(waiter) => waiter.give(result),
             Self::Nobody => {}
@@ -135,7 +135,7 @@ impl Query {
     }
 }
 
-/// Asks a worker which rows of a journal are published. See [`super::request::Request::Published`].
+/// Asks a worker which rows of a journal are published. See [`crate::request::Request::Published`].
 #[derive(Debug)]
 pub struct PublishedQuery {
     pub journal: JournalId,
@@ -143,7 +143,7 @@ pub struct PublishedQuery {
     pub reply: oneshot::Sender<Result<Chain, RequestError>>,
 }
 
-/// Asks a worker to erase a journal. See [`super::request::Request::Erase`].
+/// Asks a worker to erase a journal. See [`crate::request::Request::Erase`].
 #[derive(Debug)]
 pub struct ErasureOrder {
     pub request: ErasureRequest,
@@ -162,7 +162,7 @@ pub enum WorkerMessage {
     /// Asks the worker to reply once it has read all of the shard's active journals.
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
-    Import(Box<super::background::import::ToImporter>),
+    Import(Box<crate::background::import::ToImporter>),
     Erase(Box<ErasureOrder>),
     /// Each epoch has a limited range of write timestamps for maintenance jobs. That range is used up, so the
     /// shard needs a new epoch.

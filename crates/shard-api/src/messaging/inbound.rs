@@ -10,7 +10,7 @@ use holdfast_domain::session::event::{DeliveryReason, Envelope, MediaRef, Receip
 use holdfast_store::addresses::AddressError;
 pub use holdfast_store::addresses::{AddressFlags, Block};
 
-use crate::api::{BoxFuture, RequestError};
+use crate::{BoxFuture, RequestError};
 
 /// One event of a provider.
 #[derive(Clone, Redacted, PartialEq, Eq)]

@@ -10,8 +10,8 @@ use holdfast_domain::session::Head;
 use holdfast_store::erasure::{Marker, Stub};
 use holdfast_store::rows::{ReadError, Table};
 
-use crate::api::contacts::DirectoryError;
-use crate::api::{BoxFuture, RequestError};
+use crate::contacts::DirectoryError;
+use crate::{BoxFuture, RequestError};
 
 /// The state of a conversation after [`Eraser::stop`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -19,7 +19,7 @@ use holdfast_store::rows::{ReadError, Rows, Table};
 use holdfast_store::status::StatusCell;
 
 pub use self::scan::{Scan, ScanPage, ScanPages};
-use super::{BoxFuture, RecordQuery};
+use crate::{BoxFuture, RecordQuery};
 
 /// All published events of a journal, for every audience.
 #[derive(Clone, Debug, PartialEq)]

@@ -15,7 +15,7 @@ use holdfast_store::journal::Epoch;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
-use crate::api::place;
+use crate::place;
 
 /// The maximum number of conversations that a node reports per unit, counted separately for waiting and
 /// non-waiting ones.

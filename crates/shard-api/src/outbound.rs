@@ -13,7 +13,7 @@ use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_store::rows::BoxFuture;
 
-use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
+use crate::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 
 /// Sends requests to external systems.
 pub trait OutboundPort: Send + Sync + 'static {

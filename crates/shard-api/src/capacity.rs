@@ -13,8 +13,8 @@ use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{CapacityDemand, PullReservation};
 use holdfast_domain::session::input::{Act, ActRequest};
 
-use super::request::Request;
-use super::{Principal, Receipt, RequestError, SessionRouter};
+use crate::request::Request;
+use crate::{Principal, Receipt, RequestError, SessionRouter};
 
 /// Performs any act, with all three steps if it needs them.
 ///

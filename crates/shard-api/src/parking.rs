@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, SessionId, WorkbinId};
 
-use super::background::MaintenanceJob;
-use super::backlog::UnitBacklog;
-use super::overview::{Overview, SessionFilter};
-use super::{BoxFuture, Principal, RecordPage, RecordQuery, RequestError};
+use crate::background::MaintenanceJob;
+use crate::backlog::UnitBacklog;
+use crate::overview::{Overview, SessionFilter};
+use crate::{BoxFuture, Principal, RecordPage, RecordQuery, RequestError};
 
 /// The most follow-ups of one unit that are counted.
 pub const FOLLOW_UPS_COUNTED: u32 = 10_000;

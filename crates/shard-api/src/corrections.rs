@@ -2,7 +2,7 @@
 
 use holdfast_domain::session::{RecordState, Session, WRONG_ADDRESS, address_hash};
 
-use super::Summary;
+use crate::Summary;
 
 impl Summary {
     /// Whether the conversation's link can have a `reply_address`.

@@ -8,7 +8,7 @@ use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::Event;
 
 use super::{Journal, SourceError};
-use crate::api::BoxFuture;
+use crate::BoxFuture;
 
 /// Consecutive events of a conversation; never empty.
 pub type ScanPage = Arc<[Event]>;

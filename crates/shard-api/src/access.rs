@@ -8,7 +8,7 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::{Binding, Revocation};
 use holdfast_runtime::watch;
 
-use super::{BoxFuture, RequestError, place};
+use crate::{BoxFuture, RequestError, place};
 
 /// Agents are hashed into this many groups, and a sign-out wakes only the streams of its agent's group.
 const WAKE_GROUPS: u16 = 32;

@@ -4,7 +4,7 @@ use holdfast_base::types::{AgentId, PartyId};
 use holdfast_config::center::StaffRole;
 use holdfast_domain::session::event::Actor;
 
-use super::Principal;
+use crate::Principal;
 
 impl Principal {
     /// A caller without roles or units.

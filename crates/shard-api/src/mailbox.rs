@@ -5,7 +5,7 @@ use std::sync::{Arc, Weak};
 
 use holdfast_runtime::mpsc;
 
-use super::Delivery;
+use crate::Delivery;
 
 /// Accounts for the memory of the deliveries that wait in a mailbox.
 pub trait MailboxMeter: Send + Sync {

@@ -6,7 +6,7 @@ use holdfast_base::types::Seq;
 use holdfast_domain::session::Head;
 
 use super::delivery::Cause;
-use crate::api::{BoxFuture, RequestError};
+use crate::{BoxFuture, RequestError};
 
 /// How far a replay got.
 #[derive(Clone, Debug, PartialEq, Eq)]

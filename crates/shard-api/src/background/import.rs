@@ -10,7 +10,7 @@ use holdfast_runtime::oneshot;
 use holdfast_store::journal::record::Parts;
 use holdfast_store::rows::Mutation;
 
-use crate::api::RequestError;
+use crate::RequestError;
 
 /// One part of a record. The parts are sent in order, each after the previous one is stored.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
