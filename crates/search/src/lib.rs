@@ -1,12 +1,13 @@
-//! The embedded full-text index. It has no chat logic.
+//! The embedded full-text index, and the [`indexer`] that keeps it up to date with the journals.
 //!
-//! Workspace dependencies: only `tokens` and `encryption`. Start at `index/`.
+//! It imports the layers up to `history`, but only `indexer` has chat logic. Start at `index/`.
 //!
 //! One tokenizer serves documents, queries and snippets. A [`Writer`] opens the index and replaces whole
 //! [`Document`]s, and an [`Index`] answers a [`Request`] with ids, newest first. The index stores no text, so
 //! the caller supplies the text again for [`excerpts`].
 
 mod index;
+pub mod indexer;
 mod phone;
 mod query;
 mod reference;

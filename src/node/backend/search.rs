@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use holdfast_indexer::{Indexer, Options};
+use holdfast_search::indexer::{Indexer, Options};
 use holdfast_search::{Replica, has_index};
 use holdfast_shard_api::StaffRouter;
 

@@ -22,7 +22,7 @@ pub const READERS: [(&str, Reader); 5] = [
 
 /// The input is both the query and the text that is searched.
 fn search(text: &str) {
-    let Ok(query) = holdfast_indexer::parse_query(text, &Center::default()) else { return };
+    let Ok(query) = holdfast_search::indexer::parse_query(text, &Center::default()) else { return };
     let found = excerpts(&query, [(1, text)], &|number| vec![number.to_owned()]).unwrap_or_default();
     assert!(found.words.iter().all(|word| text.contains(word)), "a match must be a piece of the text");
 }

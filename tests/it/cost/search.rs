@@ -1,7 +1,7 @@
 //! What search indexes read from the store as a cluster grows, and when one of them is lost.
 
-use holdfast_indexer::{Kind, Search, Status, parse_query};
 use holdfast_search::Request;
+use holdfast_search::indexer::{Kind, Search, Status, parse_query};
 use holdfast_store::rows::Table;
 
 use super::cluster::{Cluster, Member, VOTERS};

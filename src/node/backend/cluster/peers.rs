@@ -15,8 +15,8 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{
     CallRejection, Handler, LinkState, Links, NotSent, PeerId, Push, Subscription, TunnelHandler,
 };
-use holdfast_indexer::IndexPeers;
 use holdfast_runtime::{Runtime, mpsc};
+use holdfast_search::indexer::IndexPeers;
 use holdfast_shard::router::PeerServer;
 use holdfast_shard::router::edge::EdgeFeed;
 use holdfast_shard_api::BoxFuture;

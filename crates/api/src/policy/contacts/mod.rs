@@ -20,9 +20,9 @@ use holdfast_domain::contact::{
 use holdfast_domain::session::event::{Actor, Identified};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{RecordState, Rejection};
-use holdfast_indexer::{Kind, Search};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;
+use holdfast_search::indexer::{Kind, Search};
 use holdfast_shard_api::background::supplied::supplied_by;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};

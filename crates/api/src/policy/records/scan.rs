@@ -2,8 +2,8 @@
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{DeadlineKind, Event, EventKind};
-use holdfast_indexer::scan_excerpts;
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_search::indexer::scan_excerpts;
 use holdfast_search::{Excerpts, Query};
 use holdfast_shard_api::background::SourceError;
 use holdfast_shard_api::{Principal, StaffRouter};

@@ -2,10 +2,10 @@
 
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_indexer::parse_query;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::local::Zone;
 use holdfast_search::Query;
+use holdfast_search::indexer::parse_query;
 use jiff::tz::TimeZone;
 
 use crate::http::Params;

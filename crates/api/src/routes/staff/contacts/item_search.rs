@@ -2,10 +2,10 @@
 
 use axum::Json;
 use holdfast_domain::contact::EntryId;
-use holdfast_indexer::item_excerpts;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_outbound::json::time::Moment;
+use holdfast_search::indexer::item_excerpts;
 use holdfast_search::{Hit, Query, Request};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -5,13 +5,13 @@ use holdfast_domain::session::Reader;
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
-use holdfast_search::{Document, Excerpts, Query};
 use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_text::masking::{self, Masks};
 
-use crate::document::{Collected, collected_document};
-use crate::handle::blocking;
-use crate::text::Passages;
+use crate::indexer::document::{Collected, collected_document};
+use crate::indexer::handle::blocking;
+use crate::indexer::text::Passages;
+use crate::{Document, Excerpts, Query};
 
 /// The first release stored text unmasked. What is masked in new text must not become searchable in it.
 async fn missing_masks(source: &dyn JournalSource, scan: &Scan) -> Result<Masks, SourceError> {

@@ -7,15 +7,15 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, SteadyClock, watch};
-use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::background::JournalSource;
 use holdfast_store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::rows::ReadError;
 
-use crate::apply::{Applier, Batch, Job, Outcome};
-use crate::handle::{Options, Published, Shared};
-use crate::peers::IndexPeers;
-use crate::progress::{self, Progress};
+use crate::indexer::apply::{Applier, Batch, Job, Outcome};
+use crate::indexer::handle::{Options, Published, Shared};
+use crate::indexer::peers::IndexPeers;
+use crate::indexer::progress::{self, Progress};
+use crate::{Index, IndexError, Writer};
 
 /// The pause after a pass that left no work.
 pub(crate) const PAUSE: Duration = Duration::from_secs(1);

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_indexer::{IndexPeers, Indexer, Status};
+use holdfast_search::indexer::{IndexPeers, Indexer, Status};
 use holdfast_search::is_index_file;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::SourceError;

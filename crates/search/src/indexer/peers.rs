@@ -8,14 +8,14 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use holdfast_search::{Index, IndexError, Manifest, Opened, Replica, Writer, has_index, read_chunk};
 use holdfast_shard_api::BoxFuture;
 use serde::{Deserialize, Serialize};
 
-use crate::document::FORMAT;
-use crate::handle::blocking;
-use crate::progress::{self, Progress};
-use crate::task::{Context, PAUSE, free_bytes};
+use crate::indexer::document::FORMAT;
+use crate::indexer::handle::blocking;
+use crate::indexer::progress::{self, Progress};
+use crate::indexer::task::{Context, PAUSE, free_bytes};
+use crate::{Index, IndexError, Manifest, Opened, Replica, Writer, has_index, read_chunk};
 
 const OFFER_WITHIN: Duration = Duration::from_secs(3);
 const CHUNK_WITHIN: Duration = Duration::from_secs(20);
@@ -32,7 +32,7 @@ pub trait IndexPeers: Send + Sync + 'static {
     /// The names of the other nodes.
     fn others(&self) -> Vec<String>;
 
-    /// The result of [`crate::Indexer::serve_copy`] on that node.
+    /// The result of [`crate::indexer::Indexer::serve_copy`] on that node.
     fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>>;
 }
 

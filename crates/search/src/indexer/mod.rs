@@ -1,6 +1,6 @@
 //! Keeps the search index up to date with the journals.
 //!
-//! Workspace dependencies: `search` and the layers up to `shard-api`. Start at `task.rs`.
+//! Start at `task.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

@@ -7,11 +7,11 @@ use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::content::Rich;
 use holdfast_domain::session::event::{Event, EventKind, Notice};
 use holdfast_domain::session::lookup;
-use holdfast_search::{Excerpts, Query, QueryError, excerpts};
 use holdfast_text::masking::Masks;
 use holdfast_text::phone;
 
-use crate::overflow::Overflow;
+use crate::indexer::overflow::Overflow;
+use crate::{Excerpts, Query, QueryError, excerpts};
 
 /// The text of one conversation that is indexed in full. Supervisors' text has a limit of its own, so that it
 /// cannot displace what agents find.

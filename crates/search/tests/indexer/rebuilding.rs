@@ -4,7 +4,7 @@ use std::fs;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_indexer::{Kind, Status};
+use holdfast_search::indexer::{Kind, Status};
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 

@@ -14,7 +14,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_history::records::month as record_month;
-use holdfast_indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
+use holdfast_search::indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_search::Request;
 use holdfast_shard_api::BoxFuture;

@@ -6,16 +6,16 @@ use futures_util::future::join_all;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::Item;
-use holdfast_search::{Document, Id, IndexError, Writer};
 use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::{Change, ChangeState, Listed, Subject};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use parking_lot::Mutex;
 
-use crate::document::item_document;
-use crate::handle::blocking;
-use crate::streamed::scan_document;
-use crate::text::phone_terms;
+use crate::indexer::document::item_document;
+use crate::indexer::handle::blocking;
+use crate::indexer::streamed::scan_document;
+use crate::indexer::text::phone_terms;
+use crate::{Document, Id, IndexError, Writer};
 
 /// Concurrent reads from the store.
 const READS: usize = 8;

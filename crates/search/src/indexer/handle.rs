@@ -9,15 +9,15 @@ use std::time::Duration;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::session::RecordState;
 use holdfast_runtime::{Runtime, oneshot, watch};
-use holdfast_search::{Cipher, Index, IndexError, Page, Request};
 use holdfast_shard_api::background::{JournalSource, RecordFilter};
 use holdfast_shard_api::{BoxFuture, RecordQuery};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
-use crate::document::{Key, Kind, state_filter};
-use crate::peers::{CopyRequest, IndexPeers, NoPeers};
-use crate::task;
+use crate::indexer::document::{Key, Kind, state_filter};
+use crate::indexer::peers::{CopyRequest, IndexPeers, NoPeers};
+use crate::indexer::task;
+use crate::{Cipher, Index, IndexError, Page, Request};
 
 /// The longest wait for a commit or other disk work when stopping. Abandoning it does not damage the index.
 const STOP_WAIT: Duration = Duration::from_secs(2);

@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, ContactId, JournalId};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{EntryId, Item};
 use holdfast_domain::session::event::EventKind;
-use holdfast_indexer::{Kind, Search, Status, item_excerpts, parse_query};
+use holdfast_search::indexer::{Kind, Search, Status, item_excerpts, parse_query};
 use holdfast_search::Request;
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::{Change, ChangeState, Subject};

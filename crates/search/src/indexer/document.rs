@@ -7,12 +7,12 @@ use holdfast_domain::contact::Item;
 use holdfast_domain::session::event::{DeadlineKind, Event, EventKind};
 use holdfast_domain::session::lookup::Lookup;
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_search::{Document, Filter};
 use holdfast_text::masking::Masks;
 use holdfast_text::normalize::fold;
 use serde::{Deserialize, Serialize};
 
-use crate::text::{Passages, amendments, item_texts};
+use crate::indexer::text::{Passages, amendments, item_texts};
+use crate::{Document, Filter};
 
 /// Raise it with any change to the text or keys of documents. Each node then rebuilds its index.
 pub(crate) const FORMAT: u32 = 1;

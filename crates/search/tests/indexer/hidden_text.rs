@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, Audience, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::Level;
 use holdfast_domain::session::event::{Actor, Event, EventKind, MessageDeleted, MessageEdited, Notice};
-use holdfast_indexer::{conversation_excerpts, parse_query};
+use holdfast_search::indexer::{conversation_excerpts, parse_query};
 use holdfast_search::{Request, Writer};
 use proptest::collection::vec;
 use proptest::prelude::*;
