@@ -1,12 +1,13 @@
 //! Derives statistics from journals, stores them and answers reports.
 //!
-//! Workspace dependencies: `reports` and the layers up to `shard-api`. Start at `aggregate/`.
+//! It imports the layers up to `history`. Start at `aggregate/`. [`reports`] has the arithmetic.
 
 pub mod aggregate;
 pub mod export;
 pub mod maintenance;
 pub mod progress;
 pub mod query;
+pub mod reports;
 pub mod rows;
 pub mod stored;
 pub mod streamed;

@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::types::Time;
-use holdfast_reports::Day;
-use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use holdfast_store::changes::FeedCursor;
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use crate::maintenance::walk::{Purpose, Walk};
+use crate::reports::Day;
+use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use crate::rows::{Range, after};
 use crate::stored::small;
 

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, Time};
-use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
-use holdfast_reports::{Day, Quarter};
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::{Mutation, Rows, Table};
 
 use crate::aggregate::Summary;
+use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
+use crate::reports::{Day, Quarter};
 use crate::rows::Range;
 
 const VERSION: u8 = 1;

@@ -6,13 +6,13 @@ use std::ops::Range as Interval;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
-use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::{Mutation, Rows, Table};
 
+use crate::reports::encoding::{DecodeError, Reader, put_bytes};
+use crate::reports::{IntervalRow, Quarter};
 use crate::rows::{Range, read_interval};
 use crate::stored::{StoredSummary, hash, read_summary};
 

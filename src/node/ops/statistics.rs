@@ -10,9 +10,9 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_base::types::Time;
 use holdfast_outbound::json::time::{self, Moment};
-use holdfast_reports::{Day, Quarter};
 use holdfast_statistics::maintenance::{self, Check, CheckError, Days, RebuildError, WalkProgress};
 use holdfast_statistics::progress;
+use holdfast_statistics::reports::{Day, Quarter};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 

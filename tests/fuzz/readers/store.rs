@@ -14,7 +14,7 @@ use holdfast_domain::stored::{
     decode_agent, decode_agent_event, decode_event, decode_head, decode_session, encode_agent,
     encode_agent_event, encode_event, encode_head, encode_session,
 };
-use holdfast_reports::{IntervalRow, Vector};
+use holdfast_statistics::reports::{IntervalRow, Vector};
 use holdfast_store::cluster_rows::Cluster;
 use holdfast_store::contacts::rows::decode;
 use holdfast_store::journal::checkpoint::Checkpoint;

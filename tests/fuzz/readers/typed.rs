@@ -5,8 +5,8 @@ use std::sync::LazyLock;
 use holdfast_api::http::params::Params;
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{IdentifierKind, Reading};
-use holdfast_reports::local::{Period, Zone};
 use holdfast_search::{Hit, excerpts};
+use holdfast_statistics::reports::local::{Period, Zone};
 use holdfast_store::contacts::HistoryCursor;
 use holdfast_text::masking::{Masks, known_names};
 

@@ -6,8 +6,8 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
 use holdfast_outbound::json::enums::RecordStateJson;
 use holdfast_outbound::json::time::Moment;
-pub use holdfast_reports::table::csv::{MARK, SEPARATORS};
-use holdfast_reports::table::csv::{formulas, guard};
+pub use holdfast_statistics::reports::table::csv::{MARK, SEPARATORS};
+use holdfast_statistics::reports::table::csv::{formulas, guard};
 
 const COLUMNS: [&str; 13] = [
     "session",

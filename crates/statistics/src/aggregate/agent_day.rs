@@ -7,9 +7,9 @@ use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Stage};
 use holdfast_domain::agent::{AgentDay, Load, NO_ANSWER};
-use holdfast_reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 use super::{AgentDaySummary, Aggregate, NONE, OTHER, Summary};
+use crate::reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 /// The reason of a ready agent whose whole capacity is taken by work in another system.
 const EXTERNAL_WORK: &str = "external_work";

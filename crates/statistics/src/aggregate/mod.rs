@@ -11,8 +11,6 @@ mod summary;
 
 use std::collections::BTreeMap;
 
-use holdfast_reports::{IntervalRow, Quarter};
-
 pub use agent_day::{AgentContext, agent_day};
 pub use conversation::{Breakdown, EntryEnd, PartyTotals, QueueEntry, breakdown, conversation};
 pub(crate) use conversation::{Names, Tracked, tracker};
@@ -20,6 +18,8 @@ pub use settings::Versions;
 pub use summary::{
     AgentDaySummary, Closure, ConversationSummary, Engagement, EngagementKind, Outcome, SessionFacts, Summary,
 };
+
+use crate::reports::{IntervalRow, Quarter};
 
 /// The version of the counting rules, which is stored with each summary.
 pub const DEFINITION_VERSION: u32 = 4;

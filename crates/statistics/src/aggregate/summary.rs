@@ -4,7 +4,8 @@
 use holdfast_base::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::session::event::CloseReason;
-use holdfast_reports::Vector;
+
+use crate::reports::Vector;
 
 const VERSION: u8 = 1;
 

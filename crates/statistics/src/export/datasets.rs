@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{SessionId, Time};
-use holdfast_reports::local::Zone;
-use holdfast_reports::table::{Cell, Column, Kind};
-use holdfast_reports::{Basis, Dimensions, Measure, Quarter, Vector};
 
 use crate::aggregate::{Closure, ConversationSummary, Engagement};
+use crate::reports::local::Zone;
+use crate::reports::table::{Cell, Column, Kind};
+use crate::reports::{Basis, Dimensions, Measure, Quarter, Vector};
 
 /// A table that can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

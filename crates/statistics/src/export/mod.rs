@@ -11,13 +11,14 @@ mod nightly;
 mod reader;
 
 pub use datasets::Dataset;
-use holdfast_reports::encoding::DecodeError;
-use holdfast_reports::local::PeriodError;
-use holdfast_reports::table::TableError;
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::rows::{ReadError, WriteError};
 pub use nightly::{Location, NightlyExport};
 pub use reader::DatasetReader;
+
+use crate::reports::encoding::DecodeError;
+use crate::reports::local::PeriodError;
+use crate::reports::table::TableError;
 
 /// Why an export stopped.
 #[derive(Debug, thiserror::Error)]

@@ -8,10 +8,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_reports::Day;
-use holdfast_reports::encoding::{DecodeError, Reader, put_integer};
-use holdfast_reports::local::{PERIOD_DAYS_MAX, Period, Zone};
-use holdfast_reports::table::{Format, TableWriter};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob};
 use holdfast_store::rows::Batch;
@@ -20,6 +16,10 @@ use jiff::{Timestamp, ToSpan as _};
 
 use super::{Dataset, DatasetReader, ExportError};
 use crate::progress;
+use crate::reports::Day;
+use crate::reports::encoding::{DecodeError, Reader, put_integer};
+use crate::reports::local::{PERIOD_DAYS_MAX, Period, Zone};
+use crate::reports::table::{Format, TableWriter};
 use crate::stored::small;
 
 const JOB: &str = "export";

@@ -6,14 +6,14 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::JournalId;
-use holdfast_reports::local::Period;
-use holdfast_reports::table::Cell;
-use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_store::rows::{Row, Rows};
 
 use super::datasets::{Closed, Entry};
 use super::{Dataset, ExportError};
 use crate::aggregate::Summary;
+use crate::reports::local::Period;
+use crate::reports::table::Cell;
+use crate::reports::{IntervalRow, Quarter};
 use crate::rows::Range;
 use crate::rows::intervals::{parse_journal, range};
 use crate::stored::read_summary;

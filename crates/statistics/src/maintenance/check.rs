@@ -9,7 +9,6 @@ use std::time::Duration;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_config::center::Center;
-use holdfast_reports::{Day, IntervalRow, Quarter};
 use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::ChangeState;
 use holdfast_store::rows::ReadError;
@@ -19,6 +18,7 @@ use super::names;
 use super::walk::{Days, Position, Purpose, Walk, WalkProgress, Work};
 use crate::aggregate::{AgentContext, DEFINITION_VERSION};
 use crate::progress::{Progress, day_revisions};
+use crate::reports::{Day, IntervalRow, Quarter};
 use crate::rows::{Resolution, RollupKey, read_interval};
 use crate::stored::{StoredSummary, hash, read_summary};
 

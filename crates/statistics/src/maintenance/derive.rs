@@ -10,12 +10,12 @@ use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
-use holdfast_reports::{Day, IntervalRow, Quarter};
 use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use tokio::sync::Mutex;
 
 use crate::aggregate::{self, AgentContext, Aggregate, DEFINITION_VERSION, Versions};
+use crate::reports::{Day, IntervalRow, Quarter};
 use crate::stored::{StoredSummary, hash, read_summary};
 use crate::streamed;
 

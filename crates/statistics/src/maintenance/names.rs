@@ -1,8 +1,9 @@
 //! How logs, progress reports and differences name journals and times.
 
 use holdfast_base::types::JournalId;
-use holdfast_reports::{Day, Quarter};
 use jiff::Timestamp;
+
+use crate::reports::{Day, Quarter};
 
 pub(crate) fn journal(id: &JournalId) -> String {
     match id {

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use holdfast_reports::{Day, Quarter};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::Lease;
 use holdfast_store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
@@ -16,6 +15,7 @@ use super::finalize::Waiting;
 use super::names;
 use super::walk::day_of;
 use crate::progress::{self, Progress};
+use crate::reports::{Day, Quarter};
 use crate::rows::rollups::RecentIntervals;
 use crate::rows::{DayRollups, RollupChange, interval_mutation};
 use crate::stored::StoredSummary;

@@ -2,12 +2,12 @@
 //! in the partition `r`, in the order of their ids, which are never reused.
 
 use bytes::Bytes;
-use holdfast_reports::Day;
 use holdfast_runtime::Runtime;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
 
 use super::walk::{Days, Purpose, WalkProgress};
 use crate::progress::Progress;
+use crate::reports::Day;
 use crate::rows::Range;
 
 const REQUESTS: Bytes = Bytes::from_static(b"r");

@@ -4,13 +4,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_reports::local::Period;
-use holdfast_reports::metric::QueueFigures;
-use holdfast_reports::{Dimension, Quarter, Vector};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob};
 
 use crate::query::{self, QueryError};
+use crate::reports::local::Period;
+use crate::reports::metric::QueueFigures;
+use crate::reports::{Dimension, Quarter, Vector};
 
 /// The complete quarter hours that count, in addition to the current one.
 const PAST_QUARTERS: u32 = 4;

@@ -9,7 +9,6 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 use futures_util::{StreamExt, stream};
 use holdfast_base::types::{JournalId, Time};
-use holdfast_reports::Day;
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
@@ -25,6 +24,7 @@ use super::pass::{Backoff, Pass, Writer};
 use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
 use super::{names, rebuild};
 use crate::progress::Progress;
+use crate::reports::Day;
 
 /// Changed journals per pass.
 const CHANGES_PER_PASS: usize = 10_000;

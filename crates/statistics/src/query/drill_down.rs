@@ -4,14 +4,14 @@ use std::fmt;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_reports::local::Period;
-use holdfast_reports::metric::{Figure, Options, Subject};
-use holdfast_reports::{Day, IntervalRow, Quarter, Vector};
 use holdfast_store::journal::keys;
 use holdfast_store::rows::Rows;
 
 use super::reading::RollupReader;
 use super::{INTERVAL_ROWS_MAX, QueryError, Selection};
+use crate::reports::local::Period;
+use crate::reports::metric::{Figure, Options, Subject};
+use crate::reports::{Day, IntervalRow, Quarter, Vector};
 use crate::rows::{Range, intervals};
 
 /// Quarter hours whose interval rows one request reads. They are read one after another.

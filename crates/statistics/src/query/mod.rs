@@ -11,10 +11,11 @@ mod selection;
 mod table;
 
 pub use drill_down::{Contribution, ContributionPage, Cursor, DrillDown};
-use holdfast_reports::encoding::DecodeError;
 use holdfast_store::rows::ReadError;
 pub use report::{Report, ReportRow, report, totals_by_unit};
 pub use selection::Selection;
+
+use crate::reports::encoding::DecodeError;
 
 /// Rows in one report.
 pub const REPORT_ROWS_MAX: usize = 100_000;

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
-use holdfast_reports::{Day, Quarter, Vector};
 use holdfast_store::rows::{ReadError, Row, Rows};
 
 use super::selection::{Selection, Source};
 use super::{QueryError, ROLLUP_BYTES_MAX};
+use crate::reports::{Day, Quarter, Vector};
 use crate::rows::{Range, Resolution, keys, rollups};
 
 /// Reads of interval rows in flight for one request.

@@ -3,12 +3,12 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_reports::local::{Interval, Intervals, Period, Step};
-use holdfast_reports::{Day, Dimension, IntervalRow, Vector};
 use holdfast_store::rows::Rows;
 
 use super::reading::{Pages, Rollup, RollupReader};
 use super::{INTERVAL_ROWS_MAX, QueryError, REPORT_ROWS_MAX, Selection};
+use crate::reports::local::{Interval, Intervals, Period, Step};
+use crate::reports::{Day, Dimension, IntervalRow, Vector};
 use crate::rows::{Resolution, entry, intervals};
 
 /// The sums for one dimension value in one interval.

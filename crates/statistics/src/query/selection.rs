@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_reports::{Dimension, Dimensions};
+use crate::reports::{Dimension, Dimensions};
 
 /// The dimensions other than the unit, starting with those whose values usually match the fewest quarter hours.
 const BY_SELECTIVITY: [Dimension; 7] = [

@@ -2,12 +2,11 @@
 
 use std::io::{self, Write};
 
-use holdfast_reports::Quarter;
-use holdfast_reports::local::{Interval, Step};
-use holdfast_reports::metric::{Breakdown, Columns};
-use holdfast_reports::table::{Cell, Column, Format, Kind, TableWriter};
-
 use super::{QueryError, REPORT_VALUES_MAX, Report, ReportRow};
+use crate::reports::Quarter;
+use crate::reports::local::{Interval, Step};
+use crate::reports::metric::{Breakdown, Columns};
+use crate::reports::table::{Cell, Column, Format, Kind, TableWriter};
 
 const ROWS_PER_WRITE: usize = 128;
 

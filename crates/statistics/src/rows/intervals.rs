@@ -1,12 +1,12 @@
-//! Writes and reads interval rows. [`holdfast_reports::IntervalRow`] defines their body.
+//! Writes and reads interval rows. [`crate::reports::IntervalRow`] defines their body.
 
 use bytes::Bytes;
 use holdfast_base::types::JournalId;
-use holdfast_reports::Quarter;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use super::{Range, after};
+use crate::reports::Quarter;
 
 /// All interval rows of a quarter hour.
 pub(crate) fn range(quarter: Quarter) -> Range {

@@ -3,10 +3,10 @@
 use std::fmt;
 
 use bytes::Bytes;
-use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
-use holdfast_reports::{Day, Dimension};
 
 use super::Range;
+use crate::reports::encoding::{DecodeError, Reader, put_bytes};
+use crate::reports::{Day, Dimension};
 
 /// Partitions per day for the agents' quarter-hour rollups. Part of the stored format.
 const AGENT_BUCKETS: u8 = 8;

@@ -9,13 +9,13 @@ use std::pin::pin;
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::JournalId;
-use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
-use holdfast_reports::{Day, Dimension, IntervalRow, Quarter, Vector};
 use holdfast_store::rows::{Mutation, ReadError, Row, Rows, Table};
 
 use super::entry;
 use super::intervals::read_intervals;
 use super::keys::{self, Resolution, RollupKey};
+use crate::reports::encoding::{DecodeError, Reader, put_bytes};
+use crate::reports::{Day, Dimension, IntervalRow, Quarter, Vector};
 
 const VERSION: u8 = 1;
 const EMPTY: Bytes = Bytes::from_static(&[VERSION]);

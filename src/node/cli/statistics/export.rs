@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use clap::Args;
 use clap::builder::PossibleValuesParser;
-use holdfast_reports::table::csv::SEPARATORS;
 use holdfast_statistics::export::Dataset;
+use holdfast_statistics::reports::table::csv::SEPARATORS;
 
 use crate::node::cli::remote::Node;
 use crate::node::cli::routing::progress;

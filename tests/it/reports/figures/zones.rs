@@ -1,7 +1,7 @@
 //! Local days over stored history that has one conversation in every quarter hour.
 
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_reports::{Day, Dimensions, IntervalRow, Measure, Quarter};
+use holdfast_statistics::reports::{Day, Dimensions, IntervalRow, Measure, Quarter};
 use holdfast_statistics::rows::{DayRollups, interval_mutation};
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Batch, Rows};

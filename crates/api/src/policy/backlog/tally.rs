@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::Time;
 use holdfast_outbound::json::time::Moment;
-use holdfast_reports::Dimension;
 use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
 use holdfast_statistics::query::Selection;
+use holdfast_statistics::reports::Dimension;
 use serde::Serialize;
 use utoipa::ToSchema;
 

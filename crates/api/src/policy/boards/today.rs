@@ -9,13 +9,13 @@ use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_outbound::json::responses::board::{Today, TodayInboxRow, TodayRow};
 use holdfast_outbound::json::time::Moment;
-use holdfast_reports::local::{Period, Zone};
-use holdfast_reports::metric::QueueFigures;
-use holdfast_reports::{Basis, Dimension, Measure, Quarter, Vector};
 use holdfast_runtime::watch;
 use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
+use holdfast_statistics::reports::local::{Period, Zone};
+use holdfast_statistics::reports::metric::QueueFigures;
+use holdfast_statistics::reports::{Basis, Dimension, Measure, Quarter, Vector};
 use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 

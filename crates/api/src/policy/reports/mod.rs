@@ -11,11 +11,11 @@ use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::flow::survey::COMMENT_KEY;
 use holdfast_domain::session::Head;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_reports::Dimension;
-use holdfast_reports::local::{Period, Step};
 use holdfast_statistics::export::{Dataset, DatasetReader};
 use holdfast_statistics::progress::{self, Status};
 use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Report, Selection};
+use holdfast_statistics::reports::Dimension;
+use holdfast_statistics::reports::local::{Period, Step};
 use holdfast_store::rows::Rows;
 
 use self::errors::{query_problem, unavailable};

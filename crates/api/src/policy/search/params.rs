@@ -3,9 +3,9 @@
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_reports::local::Zone;
 use holdfast_search::Query;
 use holdfast_search::indexer::parse_query;
+use holdfast_statistics::reports::local::Zone;
 use jiff::tz::TimeZone;
 
 use crate::http::Params;

@@ -2,12 +2,12 @@
 
 use holdfast_base::types::{AgentId, ConsultMode, PartyId, ReservationId, Role, Seq, Time, Via};
 use holdfast_domain::session::event::{ConcludeReason, ConsultAccepted};
-use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::Cell;
 use super::parties::Sender;
 use crate::aggregate::{Engagement, EngagementKind};
+use crate::reports::Measure;
 
 /// The most ended engagements in a summary, which bounds its row. Further ones still count in reports.
 const LISTED_MAX: usize = 1_000;

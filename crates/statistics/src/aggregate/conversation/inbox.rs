@@ -3,10 +3,10 @@
 use holdfast_base::types::Time;
 use holdfast_domain::session::SPAM;
 use holdfast_domain::session::event::{Event, EventKind, InboxReason, InboxWait};
-use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::{Cell, Ledger};
+use crate::reports::Measure;
 
 #[derive(Default)]
 pub(super) struct InboxWaits<'a> {

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::Time;
-use holdfast_reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 use crate::aggregate::settings::Elapsed;
+use crate::reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 /// The dimension values that change during a conversation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

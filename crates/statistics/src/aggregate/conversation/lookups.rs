@@ -3,10 +3,10 @@
 use holdfast_base::types::Time;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::lookup::Lookup;
-use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::Cell;
+use crate::reports::Measure;
 
 #[derive(Default)]
 pub(super) struct Lookups<'a> {

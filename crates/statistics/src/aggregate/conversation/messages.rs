@@ -2,11 +2,11 @@
 
 use holdfast_base::types::{Audience, Role, Time};
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
-use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::Cell;
 use super::parties::Sender;
+use crate::reports::Measure;
 
 /// Who is waiting for whose message.
 #[derive(Default)]

@@ -22,7 +22,6 @@ use holdfast_domain::session::event::{
     ActionStep, Actor, CloseReason, Event, EventKind, SessionInit, StepState,
 };
 use holdfast_domain::session::{Session, WaitHistory};
-use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;
 use self::inbox::InboxWaits;
@@ -37,6 +36,7 @@ pub use self::queue::{EntryEnd, QueueEntry};
 use self::queue::{Requeue, Waits};
 use super::settings::{Settings, Versions};
 use super::{Aggregate, ConversationSummary, SessionFacts, Summary};
+use crate::reports::{IntervalRow, Measure, Quarter};
 
 /// A conversation's figures in more detail than is stored.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,12 +6,12 @@ use holdfast_base::types::Time;
 use holdfast_config::center::Survey;
 use holdfast_config::center::flow::steps::ANSWERED;
 use holdfast_domain::session::event::{Actor, CloseReason, DeadlineKind, ReplyDeadlineMissed};
-use holdfast_reports::{Dimensions, Measure, Quarter, Vector};
 
 use super::ledger::Cell;
 use super::queue::{EntryEnd, Requeue};
 use super::{Breakdown, Tracked, Tracker};
 use crate::aggregate::{Closure, ConversationSummary, NONE, Outcome};
+use crate::reports::{Dimensions, Measure, Quarter, Vector};
 
 /// The channel of a conversation that has no configured one.
 const WEB: &str = "web";

@@ -2,10 +2,10 @@
 
 use holdfast_base::types::{AgentId, Role, Time, Via};
 use holdfast_domain::session::event::{Actor, CloseReason, OfferEnd};
-use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::Cell;
+use crate::reports::Measure;
 
 /// One wait in one queue.
 #[derive(Clone, Debug, PartialEq, Eq)]

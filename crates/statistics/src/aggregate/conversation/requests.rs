@@ -3,10 +3,10 @@
 
 use holdfast_domain::session::SPAM;
 use holdfast_domain::session::event::{Actor, Event};
-use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::Cell;
+use crate::reports::Measure;
 
 impl<'a> Tracker<'a> {
     pub(super) fn track_requests(&mut self, event: &Event, by: &'a Actor) {

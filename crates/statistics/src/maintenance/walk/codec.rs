@@ -2,11 +2,11 @@
 
 use bytes::Bytes;
 use holdfast_base::types::AgentId;
-use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
-use holdfast_reports::{Day, Quarter};
 use holdfast_store::changes::{FeedScan, ListWalk};
 
 use super::{Days, Position, Purpose, Walk, day_of};
+use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
+use crate::reports::{Day, Quarter};
 use crate::stored::small;
 
 const VERSION: u8 = 1;

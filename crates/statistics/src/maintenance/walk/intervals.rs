@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::JournalId;
-use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::rows::Rows;
 
 use super::{Days, JOURNALS_PER_STEP, Position};
 use crate::maintenance::derive::{CONCURRENT_JOURNALS, Reason, Target};
+use crate::reports::{IntervalRow, Quarter};
 use crate::rows::{Range, intervals};
 use crate::stored::{hash, read_summary};
 

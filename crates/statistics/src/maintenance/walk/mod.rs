@@ -15,13 +15,13 @@ use std::collections::btree_map::Entry;
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId, Time};
-use holdfast_reports::{Day, Quarter};
 use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::{Change, FeedScan, List, ListWalk, Subject};
 use holdfast_store::rows::Rows;
 
 use super::derive::{Reason, Target};
 use super::names::date;
+use crate::reports::{Day, Quarter};
 use crate::rows::{DayRollups, RollupChange};
 
 /// Journals per step.

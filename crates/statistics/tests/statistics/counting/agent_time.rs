@@ -4,9 +4,9 @@ use holdfast_base::types::{AgentId, MessageId, ReservationId, SessionId, Terms};
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentInput};
 use holdfast_domain::agent::{AgentDay, CarriedOver, DevicePresence};
 use holdfast_domain::session::event::ReservationCommand;
-use holdfast_reports::Dimension::{Agent, Unit};
-use holdfast_reports::{Basis, Measure};
 use holdfast_statistics::aggregate::{AgentContext, agent_day};
+use holdfast_statistics::reports::Dimension::{Agent, Unit};
+use holdfast_statistics::reports::{Basis, Measure};
 
 use super::script::{Figures, START, center};
 

@@ -1,6 +1,6 @@
 //! Bots of flows, and accounts with the role `bot`.
 
-use holdfast_reports::Dimension::{Agent, Bot};
+use holdfast_statistics::reports::Dimension::{Agent, Bot};
 
 use super::script::play;
 

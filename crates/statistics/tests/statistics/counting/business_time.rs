@@ -1,6 +1,6 @@
 //! Durations within opening hours.
 
-use holdfast_reports::{Basis, Vector};
+use holdfast_statistics::reports::{Basis, Vector};
 
 use super::script::{Chat, center, expect, time};
 

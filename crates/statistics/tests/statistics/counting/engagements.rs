@@ -1,6 +1,6 @@
 //! Handle time, transfers, consults and conferences.
 
-use holdfast_reports::Dimension::Agent;
+use holdfast_statistics::reports::Dimension::Agent;
 
 use super::script::play;
 

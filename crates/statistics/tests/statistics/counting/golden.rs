@@ -1,7 +1,7 @@
 //! The stored form of summaries, and the numbers of measures. Existing lines never change.
 
-use holdfast_reports::Measure;
 use holdfast_statistics::aggregate::Summary;
+use holdfast_statistics::reports::Measure;
 
 use super::agent_time;
 use super::script::play;

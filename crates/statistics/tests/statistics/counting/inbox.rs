@@ -1,7 +1,7 @@
 //! Waits in the team inbox.
 
 use holdfast_config::center::Center;
-use holdfast_reports::Dimension::{Agent, Channel};
+use holdfast_statistics::reports::Dimension::{Agent, Channel};
 
 use super::script::{Chat, Figures, START, center};
 

@@ -1,9 +1,9 @@
 //! What counts at the close: reasons, dispositions, surveys, tags and missed deadlines.
 
 use holdfast_domain::session::event::{EventKind, Reopened, TagScope};
-use holdfast_reports::Dimension::{Agent, MissedDeadline, Queue, Tag};
-use holdfast_reports::metric::{Metric, Options};
-use holdfast_reports::{Quarter, Vector};
+use holdfast_statistics::reports::Dimension::{Agent, MissedDeadline, Queue, Tag};
+use holdfast_statistics::reports::metric::{Metric, Options};
+use holdfast_statistics::reports::{Quarter, Vector};
 
 use super::script::{Chat, ID, START, center, play, time};
 
@@ -80,7 +80,11 @@ fn a_late_survey_answer_counts_at_the_close_for_the_last_agent_and_queue() {
     figures.expect_of(Agent, "adam", expected).expect_of(Queue, "billing", expected);
     figures.expect_of(Agent, "eve", "survey_answers=0");
     let at_close = &figures.0.intervals[&Quarter::containing(START.0)];
-    assert!(at_close.cells().any(|(_, it)| it.labeled(holdfast_reports::Measure::SurveyScores).count() == 1));
+    assert!(
+        at_close
+            .cells()
+            .any(|(_, it)| it.labeled(holdfast_statistics::reports::Measure::SurveyScores).count() == 1)
+    );
     play(SURVEY, &format!("{ANSWERED}; 30 eve concludes; 40 customer says 3"))
         .expect("survey_answers=1 survey_satisfied=0");
     play(SURVEY, &format!("{ANSWERED}; 30 eve concludes; 40 customer says great")).expect("survey_answers=0");
@@ -129,7 +133,7 @@ fn the_version_at_creation_applies_and_the_current_one_fills_its_gaps() {
     let figures =
         chat.run(ANSWERED).run("12 customer rates yes; 20 eve concludes solved").figures_with(&current);
     let expected = "answered_in_time=1 answered_wait=10 dispositions.solved=1 survey_satisfied=1";
-    super::script::expect(&figures.total(), holdfast_reports::Basis::Business, expected);
+    super::script::expect(&figures.total(), holdfast_statistics::reports::Basis::Business, expected);
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Rules that hold after any sequence of acts.
 
 use holdfast_domain::session::event::EventKind;
-use holdfast_reports::{Basis, Measure, Vector, WAIT_CLASSES};
 use holdfast_statistics::aggregate::Summary;
+use holdfast_statistics::reports::{Basis, Measure, Vector, WAIT_CLASSES};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -37,7 +37,7 @@ fn check(chat: &Chat<'_>, figures: &Figures) {
     let count = |measures: &[Measure]| sum(&total, Basis::Clock, measures);
     let is_open = figures.summary().closed.is_none();
     for queue in ["support", "billing"] {
-        let vector = figures.of(holdfast_reports::Dimension::Queue, queue);
+        let vector = figures.of(holdfast_statistics::reports::Dimension::Queue, queue);
         let waiting = u64::from(is_open && chat.session.queue() == Some(queue));
         let ended = sum(&vector, Basis::Clock, &[Answered, Abandoned, TimedOut, FlowOut]);
         assert_eq!(vector.get(Offered, Basis::Clock), ended + waiting, "the balance of {queue}");

@@ -1,8 +1,8 @@
 //! Queue entries: how they start, continue and end.
 
-use holdfast_reports::Dimension::{Agent, Queue};
-use holdfast_reports::metric::{Metric, Options};
-use holdfast_reports::{Basis, Measure, Quarter, Vector};
+use holdfast_statistics::reports::Dimension::{Agent, Queue};
+use holdfast_statistics::reports::metric::{Metric, Options};
+use holdfast_statistics::reports::{Basis, Measure, Quarter, Vector};
 
 use super::script::{Chat, START, center, expect, play, time};
 

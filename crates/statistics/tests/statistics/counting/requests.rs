@@ -4,8 +4,8 @@ use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::{EventKind, FollowUpResolved, Reopened};
 use holdfast_domain::session::{Session, WaitHistory};
-use holdfast_reports::Dimension::{Agent, Queue};
-use holdfast_reports::Quarter;
+use holdfast_statistics::reports::Dimension::{Agent, Queue};
+use holdfast_statistics::reports::Quarter;
 
 use super::script::{Chat, Figures, ID, START, center};
 

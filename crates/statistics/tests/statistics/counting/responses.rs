@@ -1,7 +1,7 @@
 //! Response times and volume.
 
-use holdfast_reports::Dimension::{Agent, Channel};
 use holdfast_statistics::aggregate::SessionFacts;
+use holdfast_statistics::reports::Dimension::{Agent, Channel};
 
 use super::script::play;
 

@@ -17,8 +17,8 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_domain::session::{DecisionContext, Effect, Presence, Queues, Rejection, Session};
-use holdfast_reports::{Basis, Dimension, Measure, Vector};
 use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
+use holdfast_statistics::reports::{Basis, Dimension, Measure, Vector};
 use holdfast_text::masking::Masks;
 
 pub const ID: SessionId = SessionId([7; 16]);

@@ -11,7 +11,7 @@ use holdfast_base::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEn
 use holdfast_domain::contact::{Profile, SessionFacts};
 use holdfast_history::records::month as record_month;
 use holdfast_history::workbins::rows as dated_workbin_rows;
-use holdfast_reports::{Dimension, Quarter};
+use holdfast_statistics::reports::{Dimension, Quarter};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use holdfast_store::contacts::{Hasher, rows as contact_rows};

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_reports::{Day, Quarter};
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
 use holdfast_statistics::maintenance::{Check, CheckError, Days, Difference, RebuildError, request_rebuild};
 use holdfast_statistics::progress::day_revisions;
+use holdfast_statistics::reports::{Day, Quarter};
 use holdfast_statistics::stored::{StoredSummary, read_summary};
 use holdfast_store::changes::{ChangeState, RETENTION};
 use holdfast_store::journal::keys;

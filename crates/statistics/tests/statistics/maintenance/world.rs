@@ -13,7 +13,6 @@ use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
-use holdfast_reports::{Day, Quarter};
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
 use holdfast_sample::{Plan, fill};
@@ -27,6 +26,7 @@ use holdfast_statistics::maintenance::{
     Check, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,
 };
 use holdfast_statistics::progress::status;
+use holdfast_statistics::reports::{Day, Quarter};
 use holdfast_statistics::stored::read_summary;
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use holdfast_store::journal::lists::ListClock;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use holdfast_reports::local::Step;
-use holdfast_reports::metric::{Metric, Options, Subject};
-use holdfast_reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::query::{
     DrillDown, INTERVAL_ROWS_MAX, QueryError, ROLLUP_BYTES_MAX, Selection, report,
 };
+use holdfast_statistics::reports::local::Step;
+use holdfast_statistics::reports::metric::{Metric, Options, Subject};
+use holdfast_statistics::reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::rows::interval_mutation;
 use holdfast_store::rows::Mutation;
 

@@ -8,8 +8,8 @@ mod store;
 use std::collections::BTreeSet;
 
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_reports::Day;
-use holdfast_reports::local::{Period, Zone};
+use holdfast_statistics::reports::Day;
+use holdfast_statistics::reports::local::{Period, Zone};
 
 /// 27 March 2026, two days before Berlin's clocks go forward.
 const FIRST_DAY: Day = Day(20_539);

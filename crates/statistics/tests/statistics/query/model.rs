@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::JournalId;
-use holdfast_reports::local::{Intervals, Period, Step};
-use holdfast_reports::metric::{Metric, Options, Subject};
-use holdfast_reports::{Basis, Day, Dimension, Dimensions, IntervalRow, Measure, Quarter, Vector};
 use holdfast_statistics::query::{Cursor, DrillDown, Selection, report, totals_by_unit};
+use holdfast_statistics::reports::local::{Intervals, Period, Step};
+use holdfast_statistics::reports::metric::{Metric, Options, Subject};
+use holdfast_statistics::reports::{
+    Basis, Day, Dimension, Dimensions, IntervalRow, Measure, Quarter, Vector,
+};
 use proptest::collection::{btree_map, btree_set, vec};
 use proptest::prelude::*;
 use proptest::sample::select;

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId};
-use holdfast_reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::query::{QueryError, Selection, report};
+use holdfast_statistics::reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation};
 use holdfast_store::rows::Mutation;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::JournalId;
-use holdfast_reports::{IntervalRow, Quarter};
+use holdfast_statistics::reports::{IntervalRow, Quarter};
 use holdfast_statistics::rows::{DayRollups, RollupChange, interval_mutation};
 use holdfast_store::rows::Mutation;
 use holdfast_store::rows::doubles::{FaultyRows, Memory};

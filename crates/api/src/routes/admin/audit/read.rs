@@ -10,7 +10,7 @@ use futures_util::{StreamExt as _, stream};
 use holdfast_audit::{Cursor, Entry, Filter, Outcome, Page, query};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
-use holdfast_reports::table::csv::{MARK, SEPARATORS, guard};
+use holdfast_statistics::reports::table::csv::{MARK, SEPARATORS, guard};
 use holdfast_store::rows::{ReadError, Rows};
 use jiff::tz::TimeZone;
 use serde::Serialize;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_reports::Dimension;
 use holdfast_statistics::query::Selection;
+use holdfast_statistics::reports::Dimension;
 
 use super::params;
 use crate::http::Params;

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_outbound::json::errors::Problem;
-use holdfast_reports::metric::{BREAKDOWNS, Description, METRICS, Unit};
+use holdfast_statistics::reports::metric::{BREAKDOWNS, Description, METRICS, Unit};
 use serde::Serialize;
 use utoipa::ToSchema;
 

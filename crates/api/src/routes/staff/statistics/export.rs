@@ -2,9 +2,9 @@
 
 use axum::response::Response;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_reports::table::{Format, TableWriter};
 use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
 use holdfast_statistics::query::QueryError;
+use holdfast_statistics::reports::table::{Format, TableWriter};
 
 use super::params;
 use crate::http::Params;

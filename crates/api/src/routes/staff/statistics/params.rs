@@ -7,12 +7,12 @@ use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_reports::local::{Period, PeriodError, Zone};
-use holdfast_reports::metric::{BREAKDOWNS, METRICS, Options, Threshold};
-use holdfast_reports::table::Format;
-use holdfast_reports::table::csv::{CsvOptions, SEPARATORS};
-use holdfast_reports::{Basis, Dimension, WAIT_CLASSES};
 use holdfast_statistics::query::Selection;
+use holdfast_statistics::reports::local::{Period, PeriodError, Zone};
+use holdfast_statistics::reports::metric::{BREAKDOWNS, METRICS, Options, Threshold};
+use holdfast_statistics::reports::table::Format;
+use holdfast_statistics::reports::table::csv::{CsvOptions, SEPARATORS};
+use holdfast_statistics::reports::{Basis, Dimension, WAIT_CLASSES};
 use holdfast_text::normalize::{fold, hint};
 
 use crate::http::Params;

@@ -2,7 +2,7 @@
 
 use super::Unit::{Count, Milliseconds, Number, Ratio};
 use super::{Breakdown, Description, Metric, Parts, Sum, Unit};
-use crate::Measure::{self, *};
+use crate::reports::Measure::{self, *};
 
 const fn sum(measures: &'static [Measure]) -> Sum {
     Sum(measures, &[])

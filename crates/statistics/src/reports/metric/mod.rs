@@ -4,7 +4,7 @@ mod catalog;
 
 pub use catalog::{BREAKDOWNS, METRICS};
 
-use crate::{Basis, Measure, Vector, WAIT_CLASSES};
+use crate::reports::{Basis, Measure, Vector, WAIT_CLASSES};
 
 /// What a metric's value means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

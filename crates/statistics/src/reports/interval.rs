@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::encoding::{DecodeError, Reader, put_bytes, put_integer};
-use crate::{Dimension, Dimensions, Vector};
+use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
+use crate::reports::{Dimension, Dimensions, Vector};
 
 const VERSION: u8 = 1;
 

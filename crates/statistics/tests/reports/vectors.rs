@@ -1,6 +1,6 @@
 //! Vectors and interval rows.
 
-use holdfast_reports::{Basis, Dimensions, IntervalRow, Measure, Vector};
+use holdfast_statistics::reports::{Basis, Dimensions, IntervalRow, Measure, Vector};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_reports::metric::{BREAKDOWNS, Breakdown, Description, METRICS, Metric, Options, Threshold};
-use holdfast_reports::{Basis, Measure, Vector, WAIT_CLASSES};
+use holdfast_statistics::reports::metric::{
+    BREAKDOWNS, Breakdown, Description, METRICS, Metric, Options, Threshold,
+};
+use holdfast_statistics::reports::{Basis, Measure, Vector, WAIT_CLASSES};
 
 fn value(name: &str, vector: &Vector, options: Options) -> Option<f64> {
     Metric::named(name).unwrap().evaluate(vector, options).value()
@@ -111,6 +113,9 @@ fn the_documentation_lists_the_catalog() {
     if std::env::var_os("HOLDFAST_BLESS").is_some() {
         std::fs::write(path, expected).unwrap();
     } else {
-        assert!(page == expected, "run `HOLDFAST_BLESS=1 cargo test -p holdfast-reports` to update {path}");
+        assert!(
+            page == expected,
+            "run `HOLDFAST_BLESS=1 cargo test -p holdfast-statistics` to update {path}"
+        );
     }
 }

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::{Offset, TimeZone};
 
-use crate::{Day, Quarter};
+use crate::reports::{Day, Quarter};
 
 /// The longest period.
 pub const PERIOD_DAYS_MAX: u32 = 1_100;

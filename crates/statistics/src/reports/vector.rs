@@ -6,8 +6,8 @@
 //! plus 1 for a maximum, so a release can also sum measures that it does not know. A labeled entry is the
 //! measure's number, the label and the value.
 
-use crate::Measure;
-use crate::encoding::{DecodeError, Reader, put_bytes, put_integer};
+use crate::reports::Measure;
+use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 
 /// Which time a duration counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

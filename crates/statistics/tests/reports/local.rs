@@ -1,7 +1,7 @@
 //! Local intervals in named zones.
 
-use holdfast_reports::Quarter;
-use holdfast_reports::local::{Interval, Intervals, Period, PeriodError, Step, Zone};
+use holdfast_statistics::reports::Quarter;
+use holdfast_statistics::reports::local::{Interval, Intervals, Period, PeriodError, Step, Zone};
 use jiff::civil::date;
 use jiff::{Timestamp, ToSpan as _, ZonedDateTime};
 use proptest::prelude::*;

@@ -1,6 +1,6 @@
 //! Report arithmetic. It has no chat logic and does no I/O.
 //!
-//! It has no workspace dependencies. Start at `metric/catalog.rs`.
+//! Start at `metric/catalog.rs`.
 
 mod dimension;
 pub mod encoding;

@@ -1,7 +1,7 @@
 //! Tables as CSV and Parquet.
 
-use holdfast_reports::table::csv::CsvOptions;
-use holdfast_reports::table::{Cell, Column, Format, Kind, TableWriter, write_table};
+use holdfast_statistics::reports::table::csv::CsvOptions;
+use holdfast_statistics::reports::table::{Cell, Column, Format, Kind, TableWriter, write_table};
 use jiff::civil::date;
 use parquet::file::reader::{FileReader as _, SerializedFileReader};
 
