@@ -3,7 +3,7 @@
 use std::io::{Cursor, Write as _};
 
 use holdfast_domain::session::{Phase, Session};
-use holdfast_records::ucs::{Settings, convert_transcript};
+use holdfast_import_export::ucs::{Settings, convert_transcript};
 use holdfast_spreadsheet::{Kind, Options, Row, read};
 
 use super::Reader;
@@ -12,7 +12,7 @@ pub const READERS: [(&str, Reader); 6] = [
     ("spreadsheets", spreadsheet),
     ("ucs-transcripts", transcript),
     ("workbooks", |bytes| check_rows(&workbook(bytes), Kind::Contacts)),
-    ("archive-entries", holdfast_records::archive::fuzzed::entry),
+    ("archive-entries", holdfast_import_export::archive::fuzzed::entry),
     ("erasure-exports", |bytes| drop(holdfast_privacy::export_file::read(&String::from_utf8_lossy(bytes)))),
     ("replay-files", holdfast::node::fuzz_replay_file),
 ];

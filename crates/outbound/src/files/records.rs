@@ -1,7 +1,7 @@
 //! Tells an export or import of records which files exist.
 
 use holdfast_base::types::SessionId;
-use holdfast_records::server::{FileStore, RecordsError};
+use holdfast_import_export::server::{FileStore, RecordsError};
 use holdfast_shard_api::BoxFuture;
 
 use super::{FileCopy, Files};

@@ -2,15 +2,16 @@
 
 use std::fs;
 
-use holdfast_records::ucs::session_id;
+use holdfast_import_export::ucs::session_id;
 use serde_json::{Value, json};
 
 use super::{admin, start};
 use crate::support::wait::until;
 use crate::support::{Desk, Node};
 
-pub(super) const COMPACT: &str = include_str!("../../../../crates/records/tests/records/ucs/compact.xml");
-const MODERN: &str = include_str!("../../../../crates/records/tests/records/ucs/modern.xml");
+pub(super) const COMPACT: &str =
+    include_str!("../../../../crates/import-export/tests/records/ucs/compact.xml");
+const MODERN: &str = include_str!("../../../../crates/import-export/tests/records/ucs/modern.xml");
 
 /// The exit code, and the output with the errors.
 async fn records(node: &Node, arguments: &str) -> (Option<i32>, String) {

@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use holdfast_api::auth::token::Claim;
 use holdfast_base::types::{PartyId, Time};
-use holdfast_records::chats::session_id;
+use holdfast_import_export::chats::session_id;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 

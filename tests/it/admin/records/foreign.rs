@@ -6,8 +6,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_domain::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
-use holdfast_records::ImportedRecord;
-use holdfast_records::archive::{ArchiveWriter, Origin};
+use holdfast_import_export::ImportedRecord;
+use holdfast_import_export::archive::{ArchiveWriter, Origin};
 use serde_json::{Value, json};
 
 use super::{expect, expect_hits, expect_totals, export_with, get, post};

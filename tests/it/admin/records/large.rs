@@ -4,9 +4,9 @@
 use std::io::{Cursor, Read as _};
 use std::path::Path;
 
-use holdfast_records::api::ExportPage;
-use holdfast_records::archive::{ArchiveWriter, FileName, Filter, Origin};
-use holdfast_records::entry::{Entry, Section};
+use holdfast_import_export::api::ExportPage;
+use holdfast_import_export::archive::{ArchiveWriter, FileName, Filter, Origin};
+use holdfast_import_export::entry::{Entry, Section};
 use serde_json::{Value, json};
 
 use super::{admin, expect, expect_hits, expect_totals, get, post};

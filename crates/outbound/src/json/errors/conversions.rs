@@ -1,8 +1,8 @@
 //! Maps the errors of files, contacts, privacy and records to API errors.
 
 use holdfast_domain::contact::ContactError;
+use holdfast_import_export::server::RecordsError;
 use holdfast_privacy::PrivacyError;
-use holdfast_records::server::RecordsError;
 
 use super::{Code, Problem, field_messages};
 use crate::files::FilesError;

@@ -9,11 +9,11 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use holdfast_base::types::Time;
 use holdfast_domain::session::event::Event;
+use holdfast_import_export::api::Action;
+use holdfast_import_export::archive::{Archive, ArchiveWriter, Filter, Origin};
+use holdfast_import_export::client::{self, Purpose};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::time;
-use holdfast_records::api::Action;
-use holdfast_records::archive::{Archive, ArchiveWriter, Filter, Origin};
-use holdfast_records::client::{self, Purpose};
 
 use self::node::Run;
 use self::terminal::Terminal;

@@ -11,12 +11,12 @@ use aws_lc_rs::digest;
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
-use holdfast_records::api::{
+use holdfast_import_export::api::{
     Action, Batch, BatchResults, EntryResult, ExportPage, NewRecordsRun, RecordsRun, RecordsRunEnd,
 };
-use holdfast_records::archive::Filter;
-use holdfast_records::client::{self, TransferError};
-use holdfast_records::entry::Section;
+use holdfast_import_export::archive::Filter;
+use holdfast_import_export::client::{self, TransferError};
+use holdfast_import_export::entry::Section;
 use http_body::Frame;
 use reqwest::{Method, RequestBuilder, header};
 

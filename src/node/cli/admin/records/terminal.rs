@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::time::Duration;
 
-use holdfast_records::client::Observer;
+use holdfast_import_export::client::Observer;
 use indicatif::ProgressBar;
 
 use crate::node::cli::routing::progress;

@@ -8,10 +8,10 @@ use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt as _;
 use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
+use holdfast_import_export::api::Action;
+use holdfast_import_export::server::{NamedFile, Records};
 use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_records::api::Action;
-use holdfast_records::server::{NamedFile, Records};
 
 use super::{records, run_action};
 use crate::http::Params;

@@ -8,14 +8,14 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use holdfast_audit::{Class, Event, Outcome};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_records::api::{
+use holdfast_import_export::api::{
     Action, BATCH_BODY_BYTES, BATCH_ENTRIES, Batch, BatchResults, ExportPage, NewRecordsRun, RecordsRun,
     RecordsRunEnd,
 };
-use holdfast_records::archive::Filter;
-use holdfast_records::entry::Section;
-use holdfast_records::server::{FileStore, Options, Records};
+use holdfast_import_export::archive::Filter;
+use holdfast_import_export::entry::Section;
+use holdfast_import_export::server::{FileStore, Options, Records};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::StaffRouter;
 
 use super::LargeBody;

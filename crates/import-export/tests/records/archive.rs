@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_domain::session::event::{Actor, Event, EventKind, SessionInit, StopReason};
-use holdfast_records::archive::{
+use holdfast_import_export::archive::{
     Archive, ArchiveError, ArchiveWriter, FileName, Filter, Origin, read_conversations,
 };
-use holdfast_records::entry::{Entry, Kind, Section};
-use holdfast_records::{ImportedRecord, Invalid};
+use holdfast_import_export::entry::{Entry, Kind, Section};
+use holdfast_import_export::{ImportedRecord, Invalid};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use tempfile::TempDir;

@@ -6,8 +6,8 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role};
 use holdfast_domain::session::event::{Actor, CloseReason, EventKind, Notice, SessionInit};
 use holdfast_domain::session::{Phase, Session};
-use holdfast_records::ImportedRecord;
-use holdfast_records::ucs::{Dropped, Settings, Summary, convert_transcript, session_id};
+use holdfast_import_export::ImportedRecord;
+use holdfast_import_export::ucs::{Dropped, Settings, Summary, convert_transcript, session_id};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

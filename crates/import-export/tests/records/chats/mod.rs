@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience};
 use holdfast_domain::session::event::{Actor, EventKind, Notice, SessionInit};
-use holdfast_records::ImportedRecord;
-use holdfast_records::archive::read_conversations;
-use holdfast_records::chats::{self, Dropped, Report, Settings, session_id};
+use holdfast_import_export::ImportedRecord;
+use holdfast_import_export::archive::read_conversations;
+use holdfast_import_export::chats::{self, Dropped, Report, Settings, session_id};
 use serde_json::{Value, json};
 
 const START: u64 = 1_600_000_000;

@@ -6,10 +6,10 @@ use std::path::Path;
 use futures_util::FutureExt as _;
 use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
-use holdfast_records::api::{Batch, EntryResult, ExportPage, Exported};
-use holdfast_records::archive::{Archive, ArchiveWriter, Filter, Origin};
-use holdfast_records::client::{Node, Observer, TransferError, export};
-use holdfast_records::entry::{Entry, Kind, Section};
+use holdfast_import_export::api::{Batch, EntryResult, ExportPage, Exported};
+use holdfast_import_export::archive::{Archive, ArchiveWriter, Filter, Origin};
+use holdfast_import_export::client::{Node, Observer, TransferError, export};
+use holdfast_import_export::entry::{Entry, Kind, Section};
 
 use crate::archive::{MARCH, MONTH};
 

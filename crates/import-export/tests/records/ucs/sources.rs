@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::Path;
 
-use holdfast_records::ImportedRecord;
-use holdfast_records::archive::read_conversations;
-use holdfast_records::ucs::{self, Dropped, Summary};
+use holdfast_import_export::ImportedRecord;
+use holdfast_import_export::archive::read_conversations;
+use holdfast_import_export::ucs::{self, Dropped, Summary};
 
 use super::{COMPACT, MODERN, convert, init, pairs, settings};
 
