@@ -17,7 +17,6 @@
 //! | Who is notified of new work, and when | `outbound/digest/` |
 
 pub mod decisions;
-pub mod files;
 pub mod json;
 pub mod outbound;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
-use holdfast_outbound::files::{FileCopy, Files};
+use holdfast_files::{FileCopy, Files};
 use holdfast_search::indexer::Indexer;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};

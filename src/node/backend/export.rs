@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
-use holdfast_outbound::files::backend::{Bucket, open_bucket, open_directory};
+use holdfast_files::backend::{Bucket, open_bucket, open_directory};
 use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_statistics::export::{Location, NightlyExport};
 use object_store::path::Path as Key;

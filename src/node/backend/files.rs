@@ -4,11 +4,11 @@
 use std::sync::Arc;
 
 use anyhow::Context as _;
-use holdfast_outbound::files::Files;
-use holdfast_outbound::files::backend::{Bucket, FileBackend};
-use holdfast_outbound::files::ledger::Ledger;
-use holdfast_outbound::files::retrying_store::RetryingStore;
-use holdfast_outbound::files::scanner::{Daemon, Scanner};
+use holdfast_files::Files;
+use holdfast_files::backend::{Bucket, FileBackend};
+use holdfast_files::ledger::Ledger;
+use holdfast_files::retrying_store::RetryingStore;
+use holdfast_files::scanner::{Daemon, Scanner};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::rows::Rows;

@@ -17,11 +17,11 @@ use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_files::FileCopy;
+use holdfast_files::backend::{Bucket, open_bucket_with, open_directory};
 use holdfast_outbound::decisions::{
     Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog,
 };
-use holdfast_outbound::files::FileCopy;
-use holdfast_outbound::files::backend::{Bucket, open_bucket_with, open_directory};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Outbound;
 use holdfast_privacy::api::ErasureStatus;

@@ -8,7 +8,7 @@ use clap::{Args, Subcommand};
 use holdfast_api::responses::{Responses, read_stored, removal_warning, with_files};
 use holdfast_base::limits;
 use holdfast_config::center::write_size;
-use holdfast_outbound::files::library::LibraryId;
+use holdfast_files::library::LibraryId;
 use holdfast_text::encoding;
 
 use super::super::exit::Exit;

@@ -31,7 +31,7 @@ use holdfast_api::policy::request::Origin;
 use holdfast_api::routes::openapi::describe;
 use holdfast_audit::AuditLog;
 use holdfast_base::limits;
-use holdfast_outbound::files::Files;
+use holdfast_files::Files;
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::StaffRouter;

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use holdfast_api::auth::oidc::Claims;
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_outbound::files::scanner::{self, Verdict};
+use holdfast_files::scanner::{self, Verdict};
 
 use super::Reader;
 

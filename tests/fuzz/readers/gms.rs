@@ -1,7 +1,7 @@
 //! What GMS clients send: forms, Bayeux messages and the content of uploaded files.
 
 use holdfast_api::gms_fuzzed;
-use holdfast_outbound::files::kind::Detector;
+use holdfast_files::kind::Detector;
 
 use super::Reader;
 

@@ -3,7 +3,7 @@
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config_store::accounts::security as account_security;
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::files::FileCopy;
+use holdfast_files::FileCopy;
 use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::{Caller, files};

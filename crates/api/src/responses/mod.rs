@@ -23,7 +23,7 @@ pub use find::{Found, Listing, find};
 use holdfast_config::center::Label;
 use holdfast_config::center::flow::templates::TemplateError;
 use holdfast_domain::session::content::Content;
-use holdfast_outbound::files::library::LibraryId;
+use holdfast_files::library::LibraryId;
 use holdfast_shard_api::Document;
 use parking_lot::Mutex;
 pub use read::{read, read_change, read_stored, with_files};

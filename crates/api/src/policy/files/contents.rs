@@ -3,9 +3,9 @@
 
 use futures_util::TryStreamExt as _;
 use holdfast_config::center::{FileRejection, FileRules};
+use holdfast_files::kind::{Detector, UNKNOWN};
+use holdfast_files::{FileCopy, Files};
 use holdfast_mail::{Contents, EMAIL_BYTES};
-use holdfast_outbound::files::kind::{Detector, UNKNOWN};
-use holdfast_outbound::files::{FileCopy, Files};
 use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::body::Body;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::files::Upload;
+use holdfast_files::Upload;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::Principal;
 use holdfast_text::masking::Masks;

@@ -12,7 +12,7 @@ use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::CONTENT_BYTES;
 use holdfast_domain::session::event::{EMAIL_FILES, Notice};
-use holdfast_outbound::files::{FileCopy, Upload};
+use holdfast_files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 

@@ -19,7 +19,7 @@ pub(crate) use forwards::remove_copies;
 use holdfast_base::types::{Role, SessionId};
 use holdfast_config::center::{FileRules, FilesSent};
 use holdfast_domain::session::RecordState;
-use holdfast_outbound::files::Files;
+use holdfast_files::Files;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, Summary};
 use holdfast_text::masking::Masks;

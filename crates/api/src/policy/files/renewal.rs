@@ -7,7 +7,7 @@ use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::SUBJECT;
 use holdfast_domain::session::event::{Actor, StartOnChannel};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_outbound::files::FileCopy;
+use holdfast_files::FileCopy;
 use holdfast_shard_api::messaging::inbound::ThreadState;
 use holdfast_shard_api::{Principal, RequestError};
 

@@ -1,11 +1,11 @@
 //! Maps the errors of files, contacts, privacy and records to API errors.
 
 use holdfast_domain::contact::ContactError;
+use holdfast_files::FilesError;
 use holdfast_import_export::server::RecordsError;
 use holdfast_privacy::PrivacyError;
 
 use super::{Code, Problem, field_messages};
-use crate::files::FilesError;
 
 /// The response when the store cannot be read or written.
 pub fn unavailable(error: impl std::fmt::Display) -> Problem {

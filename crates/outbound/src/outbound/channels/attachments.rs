@@ -9,6 +9,7 @@ use holdfast_channel_adapters::{Job, MediaKind};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
 use holdfast_domain::session::input::{Act, ActRequest};
+use holdfast_files::FileCopy;
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::outbound::Download;
@@ -16,7 +17,6 @@ use holdfast_shard_api::outbound::Download;
 use super::jobs::Finished;
 use super::transport::Chunks;
 use super::{Channels, JobError, NoAccount, system};
-use crate::files::FileCopy;
 use crate::outbound::Shared;
 
 /// Downloads that a node runs at once.

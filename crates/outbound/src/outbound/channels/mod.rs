@@ -37,6 +37,7 @@ use std::time::Duration;
 use holdfast_channel_adapters::Capabilities;
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
+use holdfast_files::Files;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_store::rows::Rows;
@@ -51,7 +52,6 @@ pub use self::attachments::{FileHost, ImportError, IncomingFile};
 pub use self::incoming::has_our_correlation;
 pub use self::jobs::JobError;
 pub use self::mailbox::Unread;
-use crate::files::Files;
 
 /// The channels of a node.
 pub struct Channels {

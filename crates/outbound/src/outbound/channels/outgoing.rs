@@ -11,13 +11,13 @@ use holdfast_config::center::messaging::Header;
 use holdfast_domain::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
 use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, Notice};
 use holdfast_domain::session::{Session, forward};
+use holdfast_files::FileCopy;
+use holdfast_files::kind::served_as;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::delivery::{Outcome, OutgoingMessage};
 
 use super::incoming::DEVICE_FACT;
 use super::{Account, Channels, system};
-use crate::files::FileCopy;
-use crate::files::kind::served_as;
 
 /// A message that is sent late gets a later link, in steps of this many milliseconds.
 const LINK_RENEWAL: u64 = 24 * 3_600_000;

@@ -5,11 +5,11 @@ use std::io::{self, BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
+use holdfast_files::kind::Detector;
 use holdfast_import_export::archive::ArchiveError;
 use holdfast_import_export::chats::{self, Dropped, Report};
 use holdfast_import_export::client::Observer as _;
 use holdfast_import_export::ucs::{self, ConvertError, Settings, Summary, TranscriptError};
-use holdfast_outbound::files::kind::Detector;
 use holdfast_spreadsheet::Encoding;
 
 use super::terminal::Terminal;

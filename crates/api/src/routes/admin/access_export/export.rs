@@ -7,7 +7,7 @@ use futures_util::TryStreamExt as _;
 use holdfast_base::types::SessionId;
 use holdfast_domain::contact::{Contact, Item, limits};
 use holdfast_domain::session::event::Event;
-use holdfast_outbound::files::FileCopy;
+use holdfast_files::FileCopy;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::StaffRouter;

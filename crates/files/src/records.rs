@@ -4,7 +4,7 @@ use holdfast_base::types::SessionId;
 use holdfast_import_export::server::{FileStore, RecordsError};
 use holdfast_shard_api::BoxFuture;
 
-use super::{FileCopy, Files};
+use crate::{FileCopy, Files};
 
 impl FileStore for Files {
     fn has(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>> {

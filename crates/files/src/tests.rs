@@ -17,11 +17,11 @@ use holdfast_store::rows::ReadError;
 use holdfast_store::rows::embedded::{Options, open};
 use parking_lot::Mutex;
 
-use super::backend::FileBackend;
-use super::ledger::Ledger;
-use super::retrying_store::RetryingStore;
-use super::sweep::Sweeper;
-use super::{Files, Upload};
+use crate::backend::FileBackend;
+use crate::ledger::Ledger;
+use crate::retrying_store::RetryingStore;
+use crate::sweep::Sweeper;
+use crate::{Files, Upload};
 
 const CENTER: &str = r#"
 [unit.main]

@@ -6,9 +6,9 @@ use holdfast_encryption::files::{FileCipher, plain_size};
 use holdfast_encryption::keys::Key;
 use xxhash_rust::xxh3::Xxh3;
 
-use super::backend::FileBackend;
-use super::encrypted::{cipher_of, reader, writer};
-use super::{FileCopy, FilesError};
+use crate::backend::FileBackend;
+use crate::encrypted::{cipher_of, reader, writer};
+use crate::{FileCopy, FilesError};
 
 /// The contents of a store's files, without their ledger.
 pub struct Contents {

@@ -10,8 +10,8 @@ use holdfast_store::journal::claim::CONSTANT;
 use holdfast_store::journal::record::index_partition;
 use holdfast_store::rows::{Mutation, Slice, Table};
 
-use super::retrying_store::RetryingStore;
-use super::{FileCopy, FilesError};
+use crate::retrying_store::RetryingStore;
+use crate::{FileCopy, FilesError};
 
 const DAY: u64 = 86_400_000;
 

@@ -9,8 +9,8 @@ use futures_util::{StreamExt as _, TryStreamExt as _};
 use holdfast_encryption::files::{Encryptor, FileCipher};
 use holdfast_encryption::keys::Key;
 
-use super::backend::{BackendWriter, FileBackend};
-use super::{FileCopy, Files, FilesError};
+use crate::backend::{BackendWriter, FileBackend};
+use crate::{FileCopy, Files, FilesError};
 
 impl Files {
     /// Uses the store's data key, if it has one.

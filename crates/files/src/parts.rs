@@ -12,8 +12,8 @@ use holdfast_store::journal::claim::CONSTANT;
 use holdfast_store::journal::record::part_key;
 use holdfast_store::rows::{Mutation, Slice, Table};
 
-use super::retrying_store::RetryingStore;
-use super::{FileCopy, FilesError};
+use crate::retrying_store::RetryingStore;
+use crate::{FileCopy, FilesError};
 
 /// The format version. Every part starts with this byte.
 const VERSION: u8 = 1;

@@ -14,8 +14,8 @@ use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 
-use super::ledger::{CleanupReason, LedgerEntry};
-use super::{FileCopy, Files, FilesError};
+use crate::ledger::{CleanupReason, LedgerEntry};
+use crate::{FileCopy, Files, FilesError};
 
 const DAY: u64 = 86_400_000;
 

@@ -18,9 +18,9 @@ use object_store::{GetOptions, ObjectStore, ObjectStoreExt as _};
 use secrecy::{ExposeSecret as _, SecretString};
 use tokio::io::AsyncWriteExt as _;
 
-use super::parts::{PartWriter, Parts};
-use super::retrying_store::RetryingStore;
-use super::{FileCopy, FilesError};
+use crate::parts::{PartWriter, Parts};
+use crate::retrying_store::RetryingStore;
+use crate::{FileCopy, FilesError};
 
 /// Where file contents are stored.
 #[derive(Clone)]

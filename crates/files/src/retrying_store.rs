@@ -8,7 +8,7 @@ use holdfast_base::limits;
 use holdfast_runtime::Runtime;
 use holdfast_store::rows::{Batch, Mutation, Page, Rows, Slice, WriteError, WriteRejection};
 
-use super::FilesError;
+use crate::FilesError;
 
 /// A store whose writes are retried.
 #[derive(Clone)]

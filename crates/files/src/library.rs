@@ -9,7 +9,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
 
-use super::{FileCopy, Files, FilesError};
+use crate::{FileCopy, Files, FilesError};
 
 /// Identifies a library file by its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
