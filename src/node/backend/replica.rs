@@ -4,7 +4,7 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_outbound::decisions::{DecisionLog, StoreLog};
+use holdfast_decision_log::{DecisionLog, StoreLog};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::StaffRouter;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
-use holdfast_outbound::decisions::{DecisionLog, Location, is_store_behind, last_served};
+use holdfast_decision_log::{DecisionLog, Location, is_store_behind, last_served};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_store::rows::Rows;

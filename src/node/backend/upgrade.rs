@@ -6,7 +6,7 @@ use anyhow::{Context as _, bail};
 use holdfast_base::limits;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config_store::upgrade::{Upgrade, UpgradeError};
-use holdfast_outbound::decisions::DecisionLog;
+use holdfast_decision_log::DecisionLog;
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_store::status::StatusCell;

@@ -35,7 +35,7 @@ pub const READERS: [(&str, Reader); 14] = [
         }
     }),
     ("decision", |bytes| {
-        use holdfast_outbound::decisions::Decision;
+        use holdfast_decision_log::Decision;
         if let Ok(decision) = Decision::from_bytes(bytes) {
             assert!(Decision::from_bytes(&decision.to_bytes()).is_ok_and(|again| again == decision));
         }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use holdfast_outbound::decisions::is_log_row;
+use holdfast_decision_log::is_log_row;
 use holdfast_store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use serde_json::json;
 

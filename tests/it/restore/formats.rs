@@ -2,9 +2,9 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_decision_log::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 use holdfast_domain::contact::EntryId;
 use holdfast_domain::session::event::{CharRange, TargetId, TargetKind};
-use holdfast_outbound::decisions::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Rows as _, Table};
 use holdfast_store::status::{LostPeriod, StoreStatus};

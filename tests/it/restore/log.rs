@@ -96,7 +96,7 @@ async fn the_default_log_marks_the_store_only_from_level_7_on() {
         all_logged(&node).await;
         assert!(node.stop().await.success());
         let rows = embedded::open(embedded::Options::new(node.data())).unwrap();
-        assert_eq!(holdfast_outbound::decisions::last_served(&*rows).await.unwrap().is_some(), is_marked);
+        assert_eq!(holdfast_decision_log::last_served(&*rows).await.unwrap().is_some(), is_marked);
         drop(rows);
         node.start_again().await;
     }

@@ -10,8 +10,8 @@ use holdfast_base::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER,
 };
 use holdfast_base::types::{MessageId, PartyId, SessionId, Time};
+use holdfast_decision_log::DecisionLog;
 use holdfast_files::Files;
-use holdfast_outbound::decisions::DecisionLog;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::channels::Channels;

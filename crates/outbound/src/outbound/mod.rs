@@ -29,6 +29,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use holdfast_base::types::{MessageId, SessionId, Time};
+use holdfast_decision_log::{Decision, DecisionLog};
 use holdfast_domain::session::event::{CallOutcome, TargetId, TargetKind};
 use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_runtime::{Runtime, watch};
@@ -43,7 +44,6 @@ pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
 use self::retry::Destination;
-use crate::decisions::{Decision, DecisionLog};
 
 /// Maximum concurrent requests to one bot or webhook. There is no shared limit across destinations, because
 /// stalled destinations could exhaust it.

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use bytes::Bytes;
 use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
-use holdfast_outbound::decisions::Location;
+use holdfast_decision_log::Location;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_store::rows::{

@@ -127,7 +127,7 @@ async fn node_at(
         let admin = member.admin.clone();
         let location = crate::node::backend::restore::location(settings).expect("a directory");
         let decisions =
-            holdfast_outbound::decisions::DecisionLog::new(location, true, rows.clone(), runtime.clone());
+            holdfast_decision_log::DecisionLog::new(location, true, rows.clone(), runtime.clone());
         let running = Running {
             keys: None,
             relay: Some(member.relay),

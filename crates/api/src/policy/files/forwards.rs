@@ -1,8 +1,8 @@
 //! Deletes the copies of a deleted file in the forwards of its customer's conversations.
 
 use holdfast_base::types::SessionId;
+use holdfast_decision_log::Decision;
 use holdfast_files::FileCopy;
-use holdfast_outbound::decisions::Decision;
 use holdfast_outbound::json::errors::conversions::unavailable;
 use holdfast_outbound::json::errors::{Code, Problem};
 

@@ -9,7 +9,7 @@ use holdfast_base::types::Time;
 use holdfast_config::center::version::VersionRow;
 use holdfast_config::center::{self, Center, Grant, Origin, Source};
 use holdfast_config_store::versions;
-use holdfast_outbound::decisions::{Backlog, Decision, LoggedTable, RowChange, last_served};
+use holdfast_decision_log::{Backlog, Decision, LoggedTable, RowChange, last_served};
 use holdfast_outbound::json::time::Moment;
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::changes::{FeedScan, SETTLED_AFTER};

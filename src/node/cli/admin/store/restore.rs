@@ -6,7 +6,7 @@ use holdfast_api::auth::token::random_secret;
 use holdfast_base::types::Time;
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_config_store::versions::stored_level;
-use holdfast_outbound::decisions::{Backlog, Location, StoreLog, forget_receipts};
+use holdfast_decision_log::{Backlog, Location, StoreLog, forget_receipts};
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
 use holdfast_runtime::SystemRuntime;

@@ -11,12 +11,12 @@ use axum::Json;
 use axum::extract::RawPathParams;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_decision_log::Decision;
 use holdfast_domain::contact::SessionFacts;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::redaction::{CopyFinder, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT};
-use holdfast_outbound::decisions::{self, Decision};
 use holdfast_outbound::json::bodies::TextRange;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
@@ -91,7 +91,7 @@ async fn redact(
 pub async fn repeat_redaction(
     state: &ApiState,
     router: &Arc<dyn StaffRouter>,
-    logged: &decisions::Redaction,
+    logged: &holdfast_decision_log::Redaction,
 ) -> Result<(), Problem> {
     Redactable::keep_out_logged(router, logged).await?;
     let by = Actor::Integration("restore".into());
@@ -211,7 +211,7 @@ impl Redactor<'_> {
             .is_none_or(|problem| matches!(problem.code, Code::TooLarge | Code::Unknown));
         if let (Some(log), true) = (self.state.decisions.get(), may_be_stored) {
             let (thread, fingerprints) = self.permit.kept_out(&selection.quotable());
-            let redaction = decisions::Redaction {
+            let redaction = holdfast_decision_log::Redaction {
                 thread: Some(thread),
                 fingerprints,
                 session: self.permit.session(),

@@ -12,8 +12,8 @@ use holdfast_store::contacts::Hasher;
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
-use super::LogError;
-use super::entry::{Decision, Name};
+use crate::LogError;
+use crate::entry::{Decision, Name};
 
 /// The largest object that is read. It exceeds any row.
 const ENTRY_BYTES: u64 = 64 << 20;

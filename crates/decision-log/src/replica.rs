@@ -9,9 +9,9 @@ use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, Rows, Table};
 use holdfast_store::status::StoreStatus;
 
-use super::backlog::receipts;
-use super::entry::Name;
-use super::{LogError, StoreLog};
+use crate::backlog::receipts;
+use crate::entry::Name;
+use crate::{LogError, StoreLog};
 
 /// The partition of `audit` that lists the days. Each day's partition lists its entries.
 const DAYS: &str = "decisions:shared";

@@ -13,9 +13,9 @@ use holdfast_store::rows::{Batch, Rows};
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
-use super::entry::{Decision, Name, marker};
-use super::replica::share;
-use super::{Location, LogError, StoreLog, last_served};
+use crate::entry::{Decision, Name, marker};
+use crate::replica::share;
+use crate::{Location, LogError, StoreLog, last_served};
 
 /// How long a caller waits for its entry.
 const WAIT: Duration = Duration::from_secs(1);

@@ -11,9 +11,9 @@ use holdfast_store::rows::{
     WriteRejection,
 };
 
-use super::DecisionLog;
-use super::entry::{Decision, LoggedTable, RowChange, fingerprint};
-use super::writer::{RETRY, report_loss};
+use crate::DecisionLog;
+use crate::entry::{Decision, LoggedTable, RowChange, fingerprint};
+use crate::writer::{RETRY, report_loss};
 
 /// The reads that try to resolve an unknown outcome: about an hour.
 const RESOLVE_ATTEMPTS: usize = 128;

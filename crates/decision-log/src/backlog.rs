@@ -10,10 +10,10 @@ use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
 use holdfast_store::status::{BackupPause, Phase, StoreStatus};
 
-use super::entry::{
+use crate::entry::{
     Decision, LoggedTable, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition,
 };
-use super::{LogError, StoreLog};
+use crate::{LogError, StoreLog};
 
 /// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
 const CLOCK_SKEW: u64 = 90_000;
@@ -250,7 +250,7 @@ fn last_change<'a>(history: &[(Name, &'a RowChange)]) -> Option<(Name, &'a RowCh
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::decisions::LoggedTable;
+    use crate::LoggedTable;
 
     /// Each change is a time, the previous value and the new one.
     fn last_value(changes: &[(u64, &str, &'static str)]) -> Bytes {
