@@ -35,7 +35,7 @@ fn mentions(file: &File, variant: &str) -> bool {
 
 fn check(tree: &Tree) -> Vec<String> {
     let is_api = |file: &&File| {
-        file.path.starts_with("crates/outbound/src/json/") || file.path.starts_with("crates/api/src/")
+        file.path.starts_with("crates/api-types/src/") || file.path.starts_with("crates/api/src/")
     };
     let api: Vec<_> = tree.ending(".rs").filter(is_api).filter(|file| !file.is_test()).collect();
     let tests: Vec<_> =
@@ -63,9 +63,9 @@ fn every_act_is_reachable_and_tested() {
 #[test]
 fn an_act_without_a_route_or_a_test_is_found() {
     let declaration = (DECLARATION, "pub enum Act {\n    #[peer(1)]\n    Flag { reason: String },\n}\n");
-    let others = ("crates/outbound/src/json/acts.rs", "BotAct::Flag; Act::Flagged");
+    let others = ("crates/api-types/src/acts.rs", "BotAct::Flag; Act::Flagged");
     assert_eq!(check(&Tree::of(&[declaration, others])).len(), 2);
-    let route = ("crates/outbound/src/json/acts.rs", "Ok(Act::Flag {");
+    let route = ("crates/api-types/src/acts.rs", "Ok(Act::Flag {");
     let test = ("crates/domain/src/session/tests/a.rs", "Act::Flag");
     expect_none(&check(&Tree::of(&[declaration, route, test])));
 }

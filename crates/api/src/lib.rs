@@ -33,7 +33,7 @@ pub mod transcript;
 use std::sync::Arc;
 
 use axum::{Extension, Router, middleware};
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_shard_api::StaffRouter;
 
 use self::http::Surface;

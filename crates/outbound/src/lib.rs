@@ -16,7 +16,6 @@
 //! | Bots; what a model receives | `outbound/bots/`; `outbound/knowledge/`, `outbound/model/` |
 //! | Who is notified of new work, and when | `outbound/digest/` |
 
-pub mod json;
 pub mod outbound;
 
 // The derive macros expand to `crate::codec`.

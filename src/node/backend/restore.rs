@@ -10,6 +10,7 @@ use holdfast_api::ApiState;
 use holdfast_api::policy::contact_log::ContactLog;
 use holdfast_api::policy::files::repeat_removal;
 use holdfast_api::routes::staff::repeat_redaction;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_decision_log::{Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog};
@@ -20,7 +21,6 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_files::FileCopy;
 use holdfast_files::backend::{Bucket, open_bucket_with, open_directory};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Outbound;
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};

@@ -4,9 +4,8 @@
 use std::path::PathBuf;
 
 use clap::Args;
-pub use holdfast_sample::DEMO_CENTER as CENTER;
-
 use holdfast_base::types::Time;
+pub use holdfast_sample::DEMO_CENTER as CENTER;
 
 use crate::node::addresses::Addresses;
 
@@ -37,7 +36,7 @@ pub struct SampleOptions {
 }
 
 fn parse_time(text: &str) -> Result<Time, &'static str> {
-    holdfast_outbound::json::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
+    holdfast_api_types::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
 }
 
 /// The initial data of a node. Only `Center` also changes a store that has a configuration.

@@ -3,9 +3,9 @@
 use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
+use holdfast_api_types::center_schema::center_schema;
 use holdfast_config::center::Center;
 use holdfast_config_store::secrets::read_secret_files;
-use holdfast_outbound::json::center_schema::center_schema;
 
 use super::super::config::{Flags, KEYS, Sources, load, unknown_variables};
 use super::super::exit::Exit;

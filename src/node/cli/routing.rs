@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{ArgGroup, Args, Subcommand};
+use holdfast_api_types::time::{self, Moment};
 use holdfast_base::types::Time;
 use holdfast_config::center::{self, Center, Origin, Source};
-use holdfast_outbound::json::time::{self, Moment};
 use holdfast_spreadsheet::{Worksheet, is_workbook};
 use holdfast_text::encoding;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};

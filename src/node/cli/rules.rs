@@ -4,9 +4,9 @@ use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_config::center::{self, Center, Origin, Source};
-use holdfast_outbound::json::time::Moment;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::Deserialize;
 use serde_json::json;

@@ -70,8 +70,8 @@ impl Problem {
     }
 }
 
-impl From<holdfast_outbound::json::errors::Problem> for Problem {
-    fn from(problem: holdfast_outbound::json::errors::Problem) -> Self {
+impl From<holdfast_api_types::errors::Problem> for Problem {
+    fn from(problem: holdfast_api_types::errors::Problem) -> Self {
         let spec = problem.code.spec();
         let status = StatusCode::from_u16(spec.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let mut converted = Self::new(status, spec.code, problem.detail);

@@ -6,13 +6,13 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::routing::get;
 use axum::{Json, Router};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_api_types::time::{self, Moment};
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, Rejection};
-use holdfast_outbound::json::time::{self, Moment};
 use holdfast_shard_api::{Principal, RecordQuery, RequestError, StaffRouter};
 
 use super::super::logs::audit;

@@ -3,11 +3,11 @@
 
 use holdfast_api::acts::{ACTS, parse_frame};
 use holdfast_api::http::{Surface, body};
+use holdfast_api_types::acts::ActBody as _;
+use holdfast_api_types::frames::Frame;
+use holdfast_api_types::{bodies, time};
 use holdfast_base::types::{ReservationId, SessionId};
 use holdfast_config::center::{Source, parse};
-use holdfast_outbound::json::acts::ActBody as _;
-use holdfast_outbound::json::frames::Frame;
-use holdfast_outbound::json::{bodies, time};
 use holdfast_tools::history;
 
 use super::Reader;

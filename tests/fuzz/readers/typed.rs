@@ -48,7 +48,7 @@ fn masking(text: &str) {
 fn parameters(text: &str) {
     let _ = Params::read(text, &["from", "q", "contact.KEY"].map(String::from)).is_ok();
     let _ = (Hit::from_cursor(text), HistoryCursor::parse(text), holdfast_audit::Cursor::parse(text));
-    let _ = (holdfast_statistics::query::Cursor::parse(text), holdfast_outbound::json::time::parse_end(text));
+    let _ = (holdfast_statistics::query::Cursor::parse(text), holdfast_api_types::time::parse_end(text));
     let zone = Zone::named(text).or_else(|_| Zone::named("Australia/Lord_Howe")).expect("a zone");
     let (from, to) = text.split_once(' ').unwrap_or((text, text));
     let _ = Period::parse(zone, from, to).is_ok();

@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, StatusCode, Uri};
 use holdfast_api::http::Surface;
+use holdfast_api_types::event::EventJson;
 use holdfast_base::types::Seq;
 use holdfast_config::center::integrations::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 use holdfast_domain::stored::decode_event;
-use holdfast_outbound::json::event::EventJson;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! The JSON Schema accepts every example and export in the repository, and rejects typical mistakes.
 
+use holdfast_api_types::center_schema::center_schema;
 use holdfast_config::center::{Origin, Source, export, read};
-use holdfast_outbound::json::center_schema::center_schema;
 use regex::Regex;
 use serde_json::Value;
 

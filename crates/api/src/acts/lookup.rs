@@ -1,10 +1,10 @@
 //! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
 //! the nearest name in the caller's own units.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, meant};
 use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, Target};
 use holdfast_domain::session::input::Act;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Principal;
 use holdfast_text::normalize::hint;
 

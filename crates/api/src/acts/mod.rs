@@ -13,11 +13,11 @@ mod tests;
 use std::sync::Arc;
 
 use axum::routing::{MethodRouter, post};
+use holdfast_api_types::acts::{ActBody, complete, consult, messaging, park, pull, tags};
+use holdfast_api_types::bodies;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::schema::{self, Schemas};
 use holdfast_domain::session::input::Act;
-use holdfast_outbound::json::acts::{ActBody, complete, consult, messaging, park, pull, tags};
-use holdfast_outbound::json::bodies;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::schema::{self, Schemas};
 pub use socket::{describe_sockets, parse_frame};
 pub(crate) use staff::{join_act, require_writer};
 use utoipa::Path as _;

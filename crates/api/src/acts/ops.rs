@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::Written;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::Written;
 use holdfast_shard_api::Principal;
 
 use crate::http::meter::Sent;

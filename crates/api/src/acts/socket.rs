@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_domain::session::input::Act;
-use holdfast_outbound::json::bodies;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::frames::{
+use holdfast_api_types::bodies;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::frames::{
     CustomerServerFrame, Frame, Op, StaffOp, StaffServerFrame, StreamPayload, Text,
 };
-use holdfast_outbound::json::schema::{self, Schemas};
+use holdfast_api_types::schema::{self, Schemas};
+use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;

@@ -1,10 +1,10 @@
 //! What staff need to write to a session or to join it, over HTTP and on the socket.
 
+use holdfast_api_types::acts;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Audience, Role};
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::Act;
-use holdfast_outbound::json::acts;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Principal;
 
 use crate::policy::{ApiState, Permission, Rights};

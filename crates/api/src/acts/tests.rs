@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_api_types::bodies;
+use holdfast_api_types::errors::Code;
 use holdfast_domain::session::input::Act;
-use holdfast_outbound::json::bodies;
-use holdfast_outbound::json::errors::Code;
 
 use super::{ACTS, ActRoute, for_staff, parse_frame};
 use crate::http::Surface;

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use aws_lc_rs::hmac;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_encryption::cipher::NonceCipher;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
 
 /// Precedes the Base64 of the nonce and the ciphertext. An unencrypted secret has no colon.

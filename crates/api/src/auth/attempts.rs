@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{
     ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures,
 };
-use holdfast_outbound::json::errors::{Code, Problem};
 use parking_lot::Mutex;
 
 use crate::http::address::network;

@@ -1,7 +1,7 @@
 //! The sign-in limits slow down password guessing without blocking legitimate users.
 
+use holdfast_api_types::errors::Code;
 use holdfast_base::limits::{ATTEMPT_KEYS, FAILURES_OF_AGENT};
-use holdfast_outbound::json::errors::Code;
 
 use super::attempts::{Attempts, SignInAttempt};
 

@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use governor::clock::{Clock as _, DefaultClock};
 use governor::{DefaultDirectRateLimiter, DefaultKeyedRateLimiter, Quota, RateLimiter};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::ATTEMPT_KEYS;
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::http::address::network;
 

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 
 use super::creations::{Bounds, Creations};
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::IDENTITY_LEEWAY;
 use holdfast_base::types::Time;
 use holdfast_config::center::Service;
 use holdfast_domain::contact::{limits, signed};
-use holdfast_outbound::json::errors::{Code, Problem};
 use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode};
 use serde::Deserialize;
 use serde_json::Value;

@@ -5,8 +5,8 @@ use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVerifier};
 use argon2::{Argon2, Params};
 use aws_lc_rs::digest::{SHA256, digest};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_text::normalize::composed;
 use tokio::sync::Semaphore;
 

@@ -2,11 +2,11 @@
 //! changed row before it acts on a result.
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::Failures;
 use holdfast_base::types::Time;
 use holdfast_config::center::version::text_hash;
 use holdfast_config_store::accounts::security::AccountSecurity;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
 use totp_rs::{Builder, Secret};
 

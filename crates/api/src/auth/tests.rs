@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::errors::Code;
 use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
 use holdfast_config::center::{ApiKey, Center, Service, StaffRole, Texts, Timers};
-use holdfast_outbound::json::errors::Code;
 
 use super::password::Passwords;
 use super::token::{Claim, Signer, customers_key};

@@ -12,10 +12,10 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::{digest, hmac, rand};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use holdfast_api_types::errors::Code;
 use holdfast_base::limits::TOKEN_BYTES;
 use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
-use holdfast_outbound::json::errors::Code;
 use holdfast_runtime::Runtime;
 use holdfast_store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 

@@ -3,8 +3,8 @@
 
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::WIRE_BYTES;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_text::normalize::hint;
 use serde::de::DeserializeOwned;
 

@@ -3,8 +3,8 @@
 
 use axum::body::{Body, BodyDataStream, Bytes, HttpBody as _};
 use futures_util::{StreamExt as _, stream};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::REPEAT_AFTER;
-use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;

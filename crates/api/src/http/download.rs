@@ -10,7 +10,7 @@ use axum::body::{Body, HttpBody as _};
 use axum::http::header;
 use axum::response::{IntoResponse as _, Response};
 use futures_util::stream;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
 use tokio::sync::mpsc;
 

@@ -2,7 +2,7 @@
 //! value, and 7 bytes into a 600-byte object, so a limit on the body's size is not enough to bound memory
 //! use.
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 
 /// The most that a JSON text may contain.
 #[derive(Clone, Copy, Debug)]

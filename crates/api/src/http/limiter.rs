@@ -8,7 +8,7 @@ use std::time::Duration;
 use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
 use tokio::sync::{Semaphore, SemaphorePermit};
 

@@ -9,8 +9,8 @@ use std::task::Poll;
 use axum::body::{Body, BodyDataStream, Bytes};
 use axum::http::{HeaderMap, header};
 use futures_util::{FutureExt as _, StreamExt as _, stream};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::WIRE_BYTES;
-use holdfast_outbound::json::errors::{Code, Problem};
 use multer::{Field, Multipart};
 use parking_lot::Mutex;
 

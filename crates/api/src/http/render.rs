@@ -1,7 +1,7 @@
 //! Serializes WebSocket frames and queues them for the next flush.
 
 use axum::extract::ws::{Message, Utf8Bytes};
-use holdfast_outbound::json::frames::{CustomerServerFrame, StaffServerFrame};
+use holdfast_api_types::frames::{CustomerServerFrame, StaffServerFrame};
 
 /// Frames that wait for the next flush.
 #[derive(Debug, Default)]

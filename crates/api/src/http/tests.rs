@@ -1,9 +1,9 @@
 //! Tests of body and parameter parsing, and of trusted proxies.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use holdfast_api_types::bodies::{Create, Send};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Time;
-use holdfast_outbound::json::bodies::{Create, Send};
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::address::Proxies;
 use super::body::parse;

@@ -5,13 +5,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use holdfast_api_types::frames::{
+    AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
+};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{AgentId, ConsultMode, Purpose, ReservationId, Role, Seq, SessionId, Time};
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
 use holdfast_domain::session::event::{Actor, Event, EventKind};
-use holdfast_outbound::json::frames::{
-    AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
-};
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::{AgentSummary, EventPage, Summary};
 
 /// The maximum number of alerts that a socket remembers in order to suppress duplicates.

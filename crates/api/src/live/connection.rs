@@ -10,6 +10,8 @@ use std::time::Duration;
 
 use axum::extract::ws::{Message, Utf8Bytes, WebSocket};
 use futures_util::StreamExt as _;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use holdfast_audit::{Event, Outcome};
 use holdfast_base::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
@@ -17,8 +19,6 @@ use holdfast_base::limits::{
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::input::ActRequest;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Principal};
 
 use super::agent_side::AgentSide;

@@ -3,17 +3,17 @@
 use std::time::Duration;
 
 use futures_util::FutureExt as _;
-use holdfast_base::types::{MessageId, ReservationId, Seq, SessionId};
-use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_domain::session::rejection::Rejection;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::event::EventJson;
-use holdfast_outbound::json::frames::{
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::event::EventJson;
+use holdfast_api_types::frames::{
     CustomerServerFrame, EndedOffer, EndedSession, OriginalText, RejectionJson, StaffServerFrame,
     TypingIndicator,
 };
-use holdfast_outbound::json::responses::{Shown, Written};
-use holdfast_outbound::json::time::Moment;
+use holdfast_api_types::responses::{Shown, Written};
+use holdfast_api_types::time::Moment;
+use holdfast_base::types::{MessageId, ReservationId, Seq, SessionId};
+use holdfast_domain::session::event::{Event, EventKind};
+use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
 
 use super::agent_side::{Follows, OfferedSession, offer};

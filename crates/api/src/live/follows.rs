@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::extract::ws::Message;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
 use holdfast_audit::{Event, Outcome};
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::session::event::AfterLeave;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
 use holdfast_runtime::watch;
 use holdfast_shard_api::AgentSummary;
 use holdfast_shard_api::overview::Seen;

@@ -1,14 +1,14 @@
 //! Handles the frames that a client sends: parses them and calls the router.
 
 use axum::extract::ws::{Message, Utf8Bytes};
+use holdfast_api_types::acts;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::frames::{CustomerServerFrame, Frame, Op};
 use holdfast_audit::Event;
 use holdfast_base::limits::{MALFORMED_FRAMES, WATCHES};
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId};
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_outbound::json::acts;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::frames::{CustomerServerFrame, Frame, Op};
 use holdfast_text::normalize::line;
 
 use super::connection::{Connection, PendingRequest};

@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_api_types::frames::{CustomerServerFrame, OfferOutcome, Resume};
 use holdfast_base::limits::WATCHES;
 use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage};
-use holdfast_outbound::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
 use holdfast_shard_api::AgentSummary;
 
 use super::agent_side::{AgentSide, Follows};

@@ -1,9 +1,9 @@
 //! Runs and decides actions. The session's owner checks that the caller may change the conversation.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_domain::session::event::ActionCommand;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Receipt;
 
 use super::{Caller, Permission};

@@ -1,9 +1,9 @@
 //! How handlers record an action: each call writes a log line and a stored entry.
 //! A handler describes the action with [`crate::policy::Staff::event`].
 
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::errors::conversions::unavailable;
 use holdfast_audit::{Change, Class, Event, Outcome};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::errors::conversions::unavailable;
 
 use super::ApiState;
 

@@ -1,12 +1,12 @@
 //! Reads and changes the block of a conversation's customer.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_decision_log::Decision;
 use holdfast_domain::contact::Change;
 use holdfast_domain::session::event::{Actor, ChannelOrigin, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::addresses::Block;
 

@@ -2,13 +2,13 @@
 //! to, and replays them after a restore. A replay does not check permissions or legal holds, because the
 //! original change passed those checks.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{ContactId, SessionId};
 use holdfast_decision_log::{ContactChange, Decision, report_loss};
 use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, ContactError, Edit, Identifier, SessionFacts, Written, limits,
 };
 use holdfast_domain::session::RecordState;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::StaffRouter;
 use holdfast_shard_api::background::supplied::supplied_by;
 use holdfast_shard_api::contacts::DirectoryError;

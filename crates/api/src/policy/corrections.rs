@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::ChannelAddress;
@@ -10,7 +11,6 @@ use holdfast_domain::session::event::{Correction, LinkKind, Linked, Merge, TAGS_
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_history::fingerprints::Fingerprints;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Receipt, RequestError, Summary};
 use holdfast_text::email::is_recipient;
 

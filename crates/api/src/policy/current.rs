@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Service;
 use holdfast_domain::contact::Policy;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 

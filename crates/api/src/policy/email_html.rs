@@ -1,9 +1,9 @@
 //! The HTML of an email, under the rule of its transcript.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Rejection;
 use holdfast_mail::html::inflate;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::RequestError;
 
 use super::{Caller, Read};

@@ -1,10 +1,10 @@
 //! What a caller's emails take from the account and from standard responses.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config_store::accounts::security as account_security;
 use holdfast_domain::session::event::Actor;
 use holdfast_files::FileCopy;
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::{Caller, files};
 

@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
 use holdfast_domain::session::event::{Actor, EventKind, FollowUpResolved};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, Session, WaitHistory};
 use holdfast_history::threads::following as thread_following;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::parking::{Paging, UnitList};
 use holdfast_shard_api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
 use holdfast_store::addresses::AddressFlags;

@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_api_types::bodies::{Forward, RelatedMessages};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::time::Moment;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
@@ -14,9 +17,6 @@ use holdfast_domain::session::{Head, email, forward};
 use holdfast_files::FileCopy;
 use holdfast_history::related::Relation;
 use holdfast_mail::{TokenKey, credentials};
-use holdfast_outbound::json::bodies::{Forward, RelatedMessages};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::Principal;
 
 use super::files::{self, NewFile};

@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use holdfast_api_types::acts;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_outbound::json::acts;
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::ApiState;
 

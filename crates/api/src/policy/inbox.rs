@@ -2,10 +2,10 @@
 //! record list show to the same caller.
 
 use futures_util::future::{join_all, try_join_all};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::overview::{SessionFilter, SessionOverview};
 use holdfast_shard_api::parking::{Paging, Selection, UnitList};
 use holdfast_shard_api::{RecordPage, RecordQuery};

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
+use holdfast_api_types::errors::Problem;
 use holdfast_config::center::Center;
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::parking::{ListCounts, UnitList};
 use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 use serde::Serialize;

@@ -4,11 +4,11 @@
 
 use std::sync::Arc;
 
+use holdfast_api_types::errors::Problem;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, Role, Seq, SessionId};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, SessionInit};
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::{EventPage, Principal, RequestError};
 
 use super::ApiState;

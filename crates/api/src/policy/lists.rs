@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::board::Board;
 use holdfast_audit::Outcome;
 use holdfast_base::types::{AgentId, WorkbinId};
 use holdfast_config::center::{Agent, StaffRole};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::board::Board;
 use holdfast_shard_api::parking::Paging;
 use holdfast_shard_api::{Principal, RecordPage};
 

@@ -1,6 +1,6 @@
 //! The emails that a channel could not read, or that count as spam.
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::Unread;
 use tokio::sync::Semaphore;
 

@@ -1,8 +1,8 @@
 //! Saved views and notification settings. A view has only filters, so the lists decide what it shows.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::push::web::VapidKey;
 use holdfast_config_store::accounts::preferences::{self, NotificationSettings, StoredView, ViewOwner};
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::{Caller, Permission};
 

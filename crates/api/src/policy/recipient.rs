@@ -1,8 +1,8 @@
 //! Ends the access of an emailed link when the conversation's address changes.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{PartyId, SessionId};
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, Summary};
 
 use super::ApiState;

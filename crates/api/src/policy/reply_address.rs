@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_api_types::errors::Problem;
 use holdfast_base::limits::RECORDS_PAGE;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_domain::contact::provenance::{Source, Value};
@@ -9,7 +10,6 @@ use holdfast_domain::contact::{Change, Contact, Edit, Identifier, IdentifierKind
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{RecordState, Rejection, Session, WRONG_ADDRESS};
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::parking::Paging;
 use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};

@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use axum::extract::{ConnectInfo, FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{PartyId, Seq, SessionId, Time};
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Principal;
 
 use super::ApiState;

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_config::center::{Center, Person};
 use holdfast_config_store::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::access::{Access, Accounts};
 use holdfast_shard_api::{
     AgentSummary, ApplyError, BoxFuture, Document, Mailbox, Receipt, RequestError, StaffRouter,

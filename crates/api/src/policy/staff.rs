@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::SignedIn;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config_store::passwords::password_mark;
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::SignedIn;
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::Principal;
 
 use super::request::{Origin, actor_name};

@@ -5,6 +5,7 @@ use std::any::Any;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::AuditLog;
 use holdfast_base::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER,
@@ -12,7 +13,6 @@ use holdfast_base::limits::{
 use holdfast_base::types::{MessageId, PartyId, SessionId, Time};
 use holdfast_decision_log::DecisionLog;
 use holdfast_files::Files;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::channels::Channels;
 use holdfast_outbound::outbound::knowledge::Knowledge;

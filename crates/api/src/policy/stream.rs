@@ -8,14 +8,14 @@ use axum::http::{HeaderMap, header};
 use axum::response::sse::{Event as SseEvent, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, Stream};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::event::EventJson;
+use holdfast_api_types::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
+use holdfast_api_types::responses::session::PageJson;
 use holdfast_base::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::event::EventJson;
-use holdfast_outbound::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
-use holdfast_outbound::json::responses::session::PageJson;
 use holdfast_shard_api::{BoxFuture, EventPage, Principal, RequestError};
 
 use super::access::expiry;

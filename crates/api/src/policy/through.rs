@@ -8,13 +8,13 @@
 //! Access is checked and audited on every request. The module `initiator` has the rule for threads that an
 //! agent started.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{ContactId, Purpose, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::contact::scope::readable_units;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, StaffRouter, Summary};
 

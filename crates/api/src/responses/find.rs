@@ -1,7 +1,7 @@
 //! Searches responses and renders the matches: by shortcut first, then by name, category and text.
 
+use holdfast_api_types::content::ContentJson;
 use holdfast_config::center::flow::templates::{Budget, TemplateError};
-use holdfast_outbound::json::content::ContentJson;
 use holdfast_text::matching::search_key;
 use holdfast_text::normalize::fold;
 use serde::Serialize;

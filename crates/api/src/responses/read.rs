@@ -3,12 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::content::ContentJson;
 use holdfast_base::limits;
 use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
 use holdfast_config::center::{Label, explain};
 use holdfast_domain::session::content::{Content, Rich};
 use holdfast_files::library::LibraryId;
-use holdfast_outbound::json::content::ContentJson;
 use serde::Deserialize;
 use toml::Spanned;
 

@@ -9,8 +9,8 @@ use axum::extract::{DefaultBodyLimit, MatchedPath, Request, State};
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::WIRE_BYTES;
-use holdfast_outbound::json::errors::{Code, Problem};
 use tower_http::catch_panic::CatchPanicLayer;
 use tower_http::cors::{Any as AnyOrigin, CorsLayer};
 

@@ -2,10 +2,10 @@
 //! evaluate as a formula gets a leading apostrophe. A spreadsheet may split the rows at a different
 //! separator than the file uses, so a formula after any possible separator inside a cell gets one too.
 
+use holdfast_api_types::enums::RecordStateJson;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_outbound::json::enums::RecordStateJson;
-use holdfast_outbound::json::time::Moment;
 pub use holdfast_statistics::reports::table::csv::{MARK, SEPARATORS};
 use holdfast_statistics::reports::table::csv::{formulas, guard};
 

@@ -15,13 +15,13 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream;
+use holdfast_api_types::enums::SessionState;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::event::EventJson;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_outbound::json::enums::SessionState;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::event::EventJson;
 use holdfast_shard_api::{EventPage, RequestError};
 
 use crate::http::download::StreamError;

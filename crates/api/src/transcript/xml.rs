@@ -8,13 +8,13 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 
+use holdfast_api_types::content::{AnswerJson, ContentJson};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
 use holdfast_domain::session::content::Rich;
 use holdfast_domain::session::event::{
     Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit,
 };
-use holdfast_outbound::json::content::{AnswerJson, ContentJson};
-use holdfast_outbound::json::time::Moment;
 use quick_xml::events::BytesText;
 use quick_xml::{ElementWriter, Writer};
 

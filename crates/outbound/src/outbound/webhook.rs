@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_api_types::bot_turn::plain;
 use holdfast_config::center::integrations::Webhook;
 use holdfast_shard_api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::http::{self, Post};
 use super::{Context, Failure, signature};
-use crate::json::bot_turn::plain;
 
 /// After the chat a call is retried for hours, and one stalled attempt must not use up all of that time.
 const ATTEMPT_MAX: Duration = Duration::from_secs(600);

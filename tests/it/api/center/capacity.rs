@@ -122,7 +122,7 @@ async fn the_next_offer_comes_after_the_cooldown() {
     let concluded = ann.request("POST", &format!("{path}/conclude")).json(&json!({})).send().await.good();
     load(&mut socket, 0).await;
     Customer::create(&node, "chat").await;
-    let time = |value: &Value| holdfast_outbound::json::time::parse(value.as_str().unwrap()).unwrap();
+    let time = |value: &Value| holdfast_api_types::time::parse(value.as_str().unwrap()).unwrap();
     let deadline = time(&offer(&mut socket).await["deadline"]);
     // The offer lasts 30 s. The journals' clocks may differ by a few milliseconds.
     assert!(deadline.since(time(&concluded["at"])) >= 30_900);

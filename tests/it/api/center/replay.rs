@@ -220,9 +220,9 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
         }
     }
     Customer::create(&node, "chat").await.request("POST", "/close").json(&json!({})).send().await.good();
-    let started = holdfast_outbound::json::time::parse(&started.unwrap()).unwrap();
-    let [from, to] = [-3_600_000, 3_600_000]
-        .map(|by| holdfast_outbound::json::time::Moment(started.moved(by)).to_string());
+    let started = holdfast_api_types::time::parse(&started.unwrap()).unwrap();
+    let [from, to] =
+        [-3_600_000, 3_600_000].map(|by| holdfast_api_types::time::Moment(started.moved(by)).to_string());
     let path = format!("/routing/waits?from={from}&to={to}");
     until("three records", || async {
         (node.admin("GET", &path).send().await.good()["waits"].as_array()?.len() == 3).then_some(())
@@ -251,7 +251,7 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
 
     let ops = node.ops();
     let page = include_str!("../../../../docs/administration/replay.md");
-    let day = holdfast_outbound::json::time::Moment(started).to_string();
+    let day = holdfast_api_types::time::Moment(started).to_string();
     let desk = Desk::new();
     if !desk
         .follows(page, &[("http://127.0.0.1:7082", &ops), ("hk_...", KEY), ("$(date -u +%F)", &day[..10])])

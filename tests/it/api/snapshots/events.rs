@@ -1,5 +1,6 @@
 //! The JSON of every event, as customers and staff receive it.
 
+use holdfast_api_types::event::EventJson;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
 use holdfast_domain::session::event::{
@@ -7,7 +8,6 @@ use holdfast_domain::session::event::{
     OfferEnd, Party, SessionInit, StopReason, UnknownEvent,
 };
 use holdfast_domain::stored::decode_event;
-use holdfast_outbound::json::event::EventJson;
 
 /// Every stored form of an event. A new kind gets a golden line there, and then needs snapshot lines here.
 fn golden() -> impl Iterator<Item = (String, Event)> {

@@ -1,8 +1,8 @@
 //! The frames of both WebSockets and the payloads of the SSE stream, recorded from one conversation.
 
+use holdfast_api_types::frames::{RenewedToken, StaffServerFrame, WorkbinAlertJson};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
-use holdfast_outbound::json::frames::{RenewedToken, StaffServerFrame, WorkbinAlertJson};
-use holdfast_outbound::json::time::Moment;
 use rustix::process::Signal;
 use serde_json::{Value, json};
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use holdfast_api::acts::ACTS;
 use holdfast_api::http::{Surface, body};
-use holdfast_outbound::json::acts::ActBody as _;
-use holdfast_outbound::json::bodies;
-use holdfast_outbound::json::frames::Frame;
+use holdfast_api_types::acts::ActBody as _;
+use holdfast_api_types::bodies;
+use holdfast_api_types::frames::Frame;
 use serde_json::{Value, json};
 
 /// The component schemas of a listener.
@@ -151,6 +151,6 @@ fn every_notice_kind_can_be_sent() {
     let kinds = schemas.tags("Event", "kind");
     assert_eq!(expected.split_once("one of ").expect("a list").1.split(", ").collect::<BTreeSet<_>>(), kinds);
     for kind in kinds {
-        assert_eq!(error(kind), None, "parse the kind `{kind}` in crates/outbound/src/json/acts/mod.rs");
+        assert_eq!(error(kind), None, "parse the kind `{kind}` in crates/api-types/src/acts/mod.rs");
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_outbound::outbound::health::{Stage, TestFailure};
 use holdfast_outbound::outbound::http_client::{LazyClient, describe};
 use serde::Deserialize;

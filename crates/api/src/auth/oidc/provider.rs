@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::SignIn;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::health::{Stage, TestFailure};
 use holdfast_runtime::Runtime;
 use jsonwebtoken::jwk::{Jwk, JwkSet, PublicKeyUse};

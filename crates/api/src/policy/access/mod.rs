@@ -6,11 +6,11 @@ pub mod guard;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use holdfast_api_types::enums;
 use holdfast_base::types::Time;
 use holdfast_config::center::{Center, StaffRole};
 use holdfast_config_store::passwords::password_mark;
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::enums;
 use holdfast_shard_api::Principal;
 
 use super::ApiState;

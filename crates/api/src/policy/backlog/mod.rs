@@ -5,7 +5,7 @@ pub(super) mod tally;
 use std::collections::HashSet;
 
 use futures_util::{StreamExt as _, stream};
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
 use holdfast_shard_api::overview::SessionOverview;
 use holdfast_statistics::query::Selection;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
 use holdfast_statistics::query::Selection;
 use holdfast_statistics::reports::Dimension;

@@ -10,9 +10,9 @@ use std::time::Duration;
 
 use axum::extract::ws::Utf8Bytes;
 use futures_util::FutureExt as _;
+use holdfast_api_types::frames::{BoardPart, StaffServerFrame};
+use holdfast_api_types::responses::board::Board;
 use holdfast_config::center::{Center, StaffRole};
-use holdfast_outbound::json::frames::{BoardPart, StaffServerFrame};
-use holdfast_outbound::json::responses::board::Board;
 use holdfast_runtime::watch;
 use holdfast_shard_api::overview::Seen;
 use holdfast_shard_api::queues::QueueStatus;

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_api_types::responses::board::{Today, TodayInboxRow, TodayRow};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_outbound::json::responses::board::{Today, TodayInboxRow, TodayRow};
-use holdfast_outbound::json::time::Moment;
 use holdfast_runtime::watch;
 use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_statistics::progress;

@@ -4,16 +4,16 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_api_types::enums::SessionState;
+use holdfast_api_types::frames::BoardPart;
+use holdfast_api_types::responses::Shown;
+use holdfast_api_types::responses::board::{
+    AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow,
+};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::enums::SessionState;
-use holdfast_outbound::json::frames::BoardPart;
-use holdfast_outbound::json::responses::Shown;
-use holdfast_outbound::json::responses::board::{
-    AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow,
-};
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
 use holdfast_shard_api::queues::QueueStatus;
 use holdfast_shard_api::{Principal, StaffRouter};

@@ -1,7 +1,7 @@
 //! Maps the errors of the contact directory and its readers to API errors.
 
-pub(crate) use holdfast_outbound::json::errors::conversions::too_large;
-use holdfast_outbound::json::errors::{Code, Problem};
+pub(crate) use holdfast_api_types::errors::conversions::too_large;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_store::rows::ReadError;
 

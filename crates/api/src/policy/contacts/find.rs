@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_store::contacts::ContactReader;
 
 use super::errors::unavailable;

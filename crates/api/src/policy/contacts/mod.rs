@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::types::{ContactId, MessageId, Seq, SessionId};
 use holdfast_config::center::{Center, meant};
@@ -20,7 +21,6 @@ use holdfast_domain::contact::{
 use holdfast_domain::session::event::{Actor, Identified};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{RecordState, Rejection};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;
 use holdfast_search::indexer::{Kind, Search};
 use holdfast_shard_api::background::supplied::supplied_by;

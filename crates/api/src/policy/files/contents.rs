@@ -2,11 +2,11 @@
 //! a file that would be rejected on its own.
 
 use futures_util::TryStreamExt as _;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{FileRejection, FileRules};
 use holdfast_files::kind::{Detector, UNKNOWN};
 use holdfast_files::{FileCopy, Files};
 use holdfast_mail::{Contents, EMAIL_BYTES};
-use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 
 use super::upload::{Received, Scanned};

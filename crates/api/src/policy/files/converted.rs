@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use axum::body::Body;
+use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_domain::session::event::Actor;
 use holdfast_files::Upload;
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::Principal;
 use holdfast_text::masking::Masks;
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use axum::body::Body;
 use futures_util::stream;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
@@ -13,7 +14,6 @@ use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::CONTENT_BYTES;
 use holdfast_domain::session::event::{EMAIL_FILES, Notice};
 use holdfast_files::{FileCopy, Upload};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::upload::{count, drain_body, plain_name, receive, uploaded};

@@ -1,10 +1,10 @@
 //! Deletes the copies of a deleted file in the forwards of its customer's conversations.
 
+use holdfast_api_types::errors::conversions::unavailable;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
 use holdfast_decision_log::Decision;
 use holdfast_files::FileCopy;
-use holdfast_outbound::json::errors::conversions::unavailable;
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::serve::{Shared, repeat_removal};
 use crate::policy::{ApiState, Redactable};

@@ -3,6 +3,7 @@
 use std::sync::{Arc, Weak};
 
 use axum::body::Body;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, Time};
@@ -12,7 +13,6 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::served_as;
 use holdfast_files::{FileCopy, Upload};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::outbound::Download;
 use holdfast_shard_api::{BoxFuture, Principal, RequestError};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use holdfast_text::masking::Masks;
 
 use crate::policy::ApiState;

@@ -16,11 +16,11 @@ mod upload;
 use std::sync::Arc;
 
 pub(crate) use forwards::remove_copies;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Role, SessionId};
 use holdfast_config::center::{FileRules, FilesSent};
 use holdfast_domain::session::RecordState;
 use holdfast_files::Files;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, Summary};
 use holdfast_text::masking::Masks;
 use serde::{Deserialize, Serialize};

@@ -9,10 +9,10 @@ use axum::http::{HeaderMap, Method, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::{BoxFuture, Principal};
 

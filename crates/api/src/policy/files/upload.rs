@@ -7,6 +7,7 @@ use std::time::Duration;
 use aws_lc_rs::digest::{Context, SHA256};
 use axum::body::{Body, BodyDataStream, Bytes};
 use futures_util::StreamExt as _;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
@@ -20,7 +21,6 @@ use holdfast_files::scanner::{Scan, ScannerAway, Verdict};
 use holdfast_files::slots::Slot;
 use holdfast_files::{Files, Upload};
 use holdfast_mail::Contents;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 

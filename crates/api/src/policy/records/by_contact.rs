@@ -5,10 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
+use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{IdentifierKind, Policy, SearchTerm, search_identifiers};
-use holdfast_outbound::json::errors::Problem;
 use holdfast_search::indexer::query_parts;
 use holdfast_search::{Id, Query};
 use holdfast_store::contacts::ContactReader;

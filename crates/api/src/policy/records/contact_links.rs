@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{Policy, limits};
 use holdfast_domain::session::Head;
 use holdfast_history::records::matches as record_matches;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use holdfast_store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 

@@ -1,7 +1,7 @@
 //! The response of the record lists. Doc comments become OpenAPI descriptions.
 
-use holdfast_outbound::json::responses::session::RecordHead;
-use holdfast_outbound::json::time::Moment;
+use holdfast_api_types::responses::session::RecordHead;
+use holdfast_api_types::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 

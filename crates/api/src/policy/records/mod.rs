@@ -9,12 +9,12 @@ pub(crate) mod scan;
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::response::Response;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::Class;
 use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::DeadlineKind;
 use holdfast_history::records::matches as record_matches;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::indexer::{Key, Kind, Search};
 use holdfast_search::{Excerpts, Query, Request};
 use holdfast_shard_api::background::Scan;

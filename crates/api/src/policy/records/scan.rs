@@ -1,8 +1,8 @@
 //! Reads a conversation's stored events to check a filter or a text query against them.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{DeadlineKind, Event, EventKind};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::indexer::scan_excerpts;
 use holdfast_search::{Excerpts, Query};
 use holdfast_shard_api::background::SourceError;

@@ -1,6 +1,6 @@
 //! Maps the errors of statistics queries to API errors.
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_statistics::query::QueryError;
 use holdfast_store::rows::ReadError;
 

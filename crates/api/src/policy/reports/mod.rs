@@ -6,11 +6,11 @@ pub(super) mod record;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::Outcome;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::flow::survey::COMMENT_KEY;
 use holdfast_domain::session::Head;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_statistics::export::{Dataset, DatasetReader};
 use holdfast_statistics::progress::{self, Status};
 use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Report, Selection};

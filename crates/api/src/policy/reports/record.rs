@@ -1,7 +1,7 @@
 //! Computes the figures of one conversation from the events that the caller may see.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::background::SourceError;
 use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_statistics::aggregate::{Breakdown, Versions};

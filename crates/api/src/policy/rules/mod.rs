@@ -3,12 +3,12 @@
 
 mod table;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, StaffRole};
 use holdfast_domain::contact::Policy;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Principal;
 
 use self::table::Column;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
 use holdfast_search::indexer::{Found, Indexer, Search, SearchError, Status};
 use holdfast_shard_api::BoxFuture;

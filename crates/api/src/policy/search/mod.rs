@@ -5,10 +5,10 @@ mod indexes;
 pub(crate) mod params;
 
 use futures_util::future::try_join_all;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_domain::contact::{Contact, limits};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use holdfast_search::indexer::Kind;
 use holdfast_search::{Hit, Id};
 use holdfast_shard_api::StaffRouter;

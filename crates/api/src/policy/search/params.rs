@@ -1,8 +1,8 @@
 //! The query parameters that the search routes have in common.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Query;
 use holdfast_search::indexer::parse_query;
 use holdfast_statistics::reports::local::Zone;

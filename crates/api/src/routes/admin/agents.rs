@@ -2,7 +2,7 @@
 
 use axum::extract::Path;
 use axum::http::StatusCode;
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 
 use crate::policy::{AdminAccess, Roster, Staff};
 use crate::resource::{Routes, SharedState, handlers};

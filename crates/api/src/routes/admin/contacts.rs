@@ -1,10 +1,10 @@
 //! Finds the contact of a privacy request.
 
 use axum::Json;
+use holdfast_api_types::errors::Problem;
 use holdfast_base::types::ContactId;
 use holdfast_domain::contact::{Contact, Identifier};
 use holdfast_history::claims;
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::ReadError;

@@ -15,12 +15,11 @@ pub mod privacy;
 mod records;
 pub mod store;
 
-pub use holdfast_outbound::json::errors::conversions::unavailable;
+pub use extract::{DryRun, IdempotencyKey, LargeBody, RawBody};
+pub use holdfast_api_types::errors::conversions::unavailable;
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::resource::Routes;
-
-pub use extract::{DryRun, IdempotencyKey, LargeBody, RawBody};
 
 /// The routes of both listeners. They are described in the staff listener's OpenAPI document.
 pub fn routes() -> Routes {

@@ -3,9 +3,9 @@
 use axum::extract::Request;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::Entered;
 use holdfast_config::center::meant;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::Entered;
 use holdfast_shard_api::Receipt;
 
 use super::sessions::{entered, no_service, stays_open};

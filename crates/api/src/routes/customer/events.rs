@@ -2,9 +2,9 @@
 
 use axum::http::HeaderMap;
 use axum::response::Response;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::frames::StreamPayload;
-use holdfast_outbound::json::responses::session::{PageJson, Transcript};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::frames::StreamPayload;
+use holdfast_api_types::responses::session::{PageJson, Transcript};
 
 use crate::http::Params;
 use crate::policy::Customer;

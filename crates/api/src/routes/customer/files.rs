@@ -7,10 +7,10 @@ use axum::body::Body;
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::acts;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::Written;
 use holdfast_base::types::SessionId;
-use holdfast_outbound::json::acts;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::Written;
 use holdfast_shard_api::Principal;
 
 use crate::http::Params;

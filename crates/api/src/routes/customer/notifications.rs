@@ -5,16 +5,16 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Redirect, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::push::{PushRegistration, ResumeLink};
+use holdfast_api_types::responses::Entered;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{PartyId, SessionId};
 use holdfast_domain::session::event::{
     Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{PUSH_RECIPIENT, Rejection};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::push::{PushRegistration, ResumeLink};
-use holdfast_outbound::json::responses::Entered;
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::{Principal, RequestError};
 
 use crate::auth::token::{Claim, Purpose};

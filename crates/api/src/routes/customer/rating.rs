@@ -1,6 +1,7 @@
 //! The rating that a customer gives from the links in an email.
 
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::{
@@ -8,7 +9,6 @@ use holdfast_domain::session::email::{
 };
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::RequestError;
 use serde::Deserialize;
 use utoipa::ToSchema;

@@ -4,10 +4,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
 use holdfast_domain::session::content::{Answer, Rich};
 use holdfast_domain::session::event::EventKind;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
 use holdfast_shard_api::RequestError;
 use serde_json::Value;
 

@@ -3,13 +3,13 @@
 
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::gms;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{PartyId, Seq, SessionId};
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::gms;
 use holdfast_shard_api::{EventPage, Principal, RequestError};
 
 use super::answer::Answer;

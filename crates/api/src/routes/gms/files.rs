@@ -7,9 +7,9 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::WIRE_BYTES;
 use holdfast_base::types::{Audience, Seq};
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::answer::Answer;
 use super::chat::Chat;

@@ -15,17 +15,16 @@ mod push;
 mod rest;
 mod upstream;
 
-pub use comet::{Clients, Relay, answer_relayed};
-
 use std::sync::Arc;
 
 use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+pub use comet::{Clients, Relay, answer_relayed};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::gms::{events, position};
 use holdfast_config::center::Center;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::gms::{events, position};
 
 use crate::policy::ApiState;
 

@@ -5,13 +5,13 @@ use std::borrow::Cow;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Audience, MessageId, PartyId};
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::{Center, Repeats, Service, meant};
 use holdfast_domain::session::event::{Actor, AfterLeave, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 use serde_json::{Value, json};
 

@@ -7,9 +7,9 @@
 
 use axum::body::{Body, Bytes};
 use axum::http::HeaderMap;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::WIRE_BYTES;
 use holdfast_config::center::FileRejection;
-use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 
 use super::chat::Chat;

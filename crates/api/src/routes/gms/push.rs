@@ -1,9 +1,9 @@
 //! Turns the push keys in a GMS client's userdata into a delivery target.
 
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::push::{PushKind, PushRegistration};
 use holdfast_domain::session::PUSH_WHILE_PRESENT;
 use holdfast_domain::session::input::Act;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::push::{PushKind, PushRegistration};
 use holdfast_shard_api::RequestError;
 
 use super::chat::Chat;

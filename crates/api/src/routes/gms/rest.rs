@@ -9,8 +9,8 @@ use axum::extract::{FromRequestParts as _, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, Upstream};
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::answer::Answer;
 use super::chat::Chat;

@@ -8,8 +8,8 @@ use axum::body::{Body, Bytes};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, Upstream};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::http_client::{LazyClient, describe};
 use serde_json::Value;
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::{Address, Context, InboundEvent, RawRequest, Response};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
 
 use crate::policy::ApiState;

@@ -1,7 +1,7 @@
 //! `GET /v1/board`: the live board.
 
 use axum::response::Response;
-use holdfast_outbound::json::responses::board::Board;
+use holdfast_api_types::responses::board::Board;
 
 use crate::policy::Caller;
 use crate::resource::{Routes, handlers};

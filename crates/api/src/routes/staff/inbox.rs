@@ -2,10 +2,10 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_domain::session::{FollowUpReason, RecordState};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::parking::Paging;
 use holdfast_text::normalize::fold;
 use serde::Serialize;

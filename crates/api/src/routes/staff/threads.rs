@@ -3,9 +3,9 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::session::RecordHead;
 use holdfast_base::types::SessionId;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::session::RecordHead;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -2,10 +2,10 @@
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_api_types::enums::DeliveryReasonJson;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_outbound::json::enums::DeliveryReasonJson;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Summary;
 use holdfast_shard_api::messaging::replay::Replayed;
 use serde::{Deserialize, Serialize};

@@ -5,12 +5,12 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::session::RecordHead;
+use holdfast_api_types::time::Moment;
 use holdfast_base::limits::PAGE_RECORDS;
 use holdfast_base::types::{SessionId, WorkbinId};
 use holdfast_domain::session::Head;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::session::RecordHead;
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::parking::Paging;
 use serde::Serialize;
 use utoipa::ToSchema;

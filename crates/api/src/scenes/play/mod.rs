@@ -8,6 +8,7 @@ pub mod trial;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_api_types::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::{
@@ -16,7 +17,6 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_domain::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
-use holdfast_outbound::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
 use holdfast_text::masking::Masks;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;

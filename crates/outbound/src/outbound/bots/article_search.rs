@@ -1,13 +1,13 @@
 //! The built-in tool of an `llm` bot that searches the public articles. It changes nothing, so it runs inside
 //! a turn and is not stored.
 
+use holdfast_api_types::bot_turn::plain;
 use holdfast_domain::session::outbound::Turn;
 use holdfast_knowledge::index::Scope;
 use serde_json::{Value, json};
 
 use super::knowledge::{library, unavailable};
 use super::tools;
-use crate::json::bot_turn::plain;
 use crate::outbound::knowledge::search::Search;
 use crate::outbound::model::Feature;
 use crate::outbound::{Context, Failure};

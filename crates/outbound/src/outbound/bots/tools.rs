@@ -1,13 +1,13 @@
 //! The tools of an `llm` bot in the OpenAI wire format: how they are offered, how a call is read, and how
 //! earlier calls return to the model with their results.
 
+use holdfast_api_types::bot_turn::proposal;
 use holdfast_base::types::{Role, Seq};
 use holdfast_config::center::integrations::{Action, schema};
 use holdfast_domain::session::event::{ActionEnd, ActionOutcome, BotProposal};
 use holdfast_domain::session::outbound::{EndedAction, TranscriptEntry};
 use serde_json::{Value, json};
 
-use crate::json::bot_turn::proposal;
 use crate::outbound::model::chat::{Part, ToolCall};
 use crate::outbound::model::extra::Extra;
 use crate::outbound::transcript;

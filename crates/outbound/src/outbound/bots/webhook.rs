@@ -1,5 +1,8 @@
 //! Holdfast's own bot protocol: a signed POST per turn.
 
+use holdfast_api_types::bot_turn::BotTurn;
+use holdfast_api_types::content::{AnswerJson, ContentJson};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Role;
 use holdfast_config::center::integrations::SigningSecrets;
 use holdfast_domain::session::content::Rich;
@@ -9,9 +12,6 @@ use holdfast_shard_api::outbound::{Answer, Request};
 use serde_json::{Value, json};
 
 use super::{BotAdapter, entry_json};
-use crate::json::bot_turn::BotTurn;
-use crate::json::content::{AnswerJson, ContentJson};
-use crate::json::time::Moment;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure, signature};
 

@@ -3,12 +3,12 @@
 
 use std::time::Duration;
 
+use holdfast_api_types::event::EventJson;
+use holdfast_api_types::time::Moment;
 use holdfast_domain::session::event::DeliveryReason;
 use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Outcome, Sent, WebhookEvent};
 use serde::Serialize;
 
-use crate::json::event::EventJson;
-use crate::json::time::Moment;
 use crate::outbound::http::{self, Post};
 use crate::outbound::{Failure, Shared, signature};
 

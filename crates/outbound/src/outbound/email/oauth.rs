@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_api_types::bot_turn::plain;
 use holdfast_config::center::Secret;
 use holdfast_config::center::integrations::OAuthClient;
 use parking_lot::Mutex;
 use serde_json::Value;
 
-use crate::json::bot_turn::plain;
 use crate::outbound::http::{self, Post};
 use crate::outbound::{Failure, Shared};
 

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
@@ -15,7 +16,6 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::Kind;
-use crate::json::time::Moment;
 use crate::outbound::http::{self, Post};
 use crate::outbound::retry::Destination;
 use crate::outbound::{Context, Failure, Outbound, bots, email, push, signature};

@@ -2,9 +2,9 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use holdfast_api_types::bot_turn::plain;
 use serde_json::Value;
 
-use crate::json::bot_turn::plain;
 use crate::outbound::Failure;
 use crate::outbound::http::Post;
 

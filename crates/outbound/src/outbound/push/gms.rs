@@ -1,5 +1,7 @@
 //! `payload = true`: posts each chat event to a custom gateway, as the GMS chat API would show it.
 
+use holdfast_api_types::gms::events::VisibleParties;
+use holdfast_api_types::gms::{self, position};
 use holdfast_channel_adapters::push::custom;
 use holdfast_config::center::messaging::CustomPush;
 use holdfast_domain::session::Phase;
@@ -10,8 +12,6 @@ use serde_json::json;
 
 use super::exchange::misconfigured;
 use super::{Delivery, unread};
-use crate::json::gms::events::VisibleParties;
-use crate::json::gms::{self, position};
 
 impl Delivery<'_> {
     /// Posts the first event that has not been sent. The worker asks again for the next one.

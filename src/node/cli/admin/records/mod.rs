@@ -7,13 +7,13 @@ mod terminal;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use holdfast_api_types::event::EventJson;
+use holdfast_api_types::time;
 use holdfast_base::types::Time;
 use holdfast_domain::session::event::Event;
 use holdfast_import_export::api::Action;
 use holdfast_import_export::archive::{Archive, ArchiveWriter, Filter, Origin};
 use holdfast_import_export::client::{self, Purpose};
-use holdfast_outbound::json::event::EventJson;
-use holdfast_outbound::json::time;
 
 use self::node::Run;
 use self::terminal::Terminal;

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_api_types::time::Moment;
 use holdfast_audit::Filter;
 use holdfast_base::limits;
 use holdfast_base::types::Time;
@@ -10,7 +11,6 @@ use holdfast_config::center::version::VersionRow;
 use holdfast_config::center::{self, Center, Grant, Origin, Source};
 use holdfast_config_store::versions;
 use holdfast_decision_log::{Backlog, Decision, LoggedTable, RowChange, last_served};
-use holdfast_outbound::json::time::Moment;
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::changes::{FeedScan, SETTLED_AFTER};
 use holdfast_store::journal::keys::number;

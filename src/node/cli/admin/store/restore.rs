@@ -3,11 +3,11 @@
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use holdfast_api::auth::token::random_secret;
+use holdfast_api_types::time;
 use holdfast_base::types::Time;
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_config_store::versions::stored_level;
 use holdfast_decision_log::{Backlog, Location, StoreLog, forget_receipts};
-use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;

@@ -4,8 +4,8 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Time;
-use holdfast_outbound::json::errors::{Code, Problem};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use parking_lot::Mutex;

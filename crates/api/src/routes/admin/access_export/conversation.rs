@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
+use holdfast_api_types::event::EventJson;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{PartyId, Role, Seq, SessionId, Time};
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LinkKind, Notice};
 use holdfast_domain::session::{Reader, Session};
-use holdfast_outbound::json::event::EventJson;
-use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 
 use super::archive::safe_name;

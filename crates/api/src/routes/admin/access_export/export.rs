@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::SessionId;
 use holdfast_domain::contact::{Contact, Item, limits};
 use holdfast_domain::session::event::Event;
 use holdfast_files::FileCopy;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::StaffRouter;
 use holdfast_shard_api::background::{Scan, SourceError};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};

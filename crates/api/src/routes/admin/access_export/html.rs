@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::enums::RoleJson;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{PartyId, Role, Time};
 use holdfast_domain::contact::{Contact, Item};
 use holdfast_domain::session::content::Rich;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
-use holdfast_outbound::json::enums::RoleJson;
-use holdfast_outbound::json::time::Moment;
 use quick_xml::escape::escape;
 
 use super::conversation::Transcript;

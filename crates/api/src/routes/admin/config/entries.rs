@@ -6,9 +6,9 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
+use holdfast_api_types::center_schema::center_schema;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config_editor::{ConfigTable, EntryDetail, EntryPage, SectionSummary};
-use holdfast_outbound::json::center_schema::center_schema;
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -2,9 +2,9 @@
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::CENTER_BYTES;
 use holdfast_config_editor::{Caller, ConfigTable, Edit, FlowText, Proposal};
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Deserialize;
 use serde_json::Value;
 use utoipa::ToSchema;

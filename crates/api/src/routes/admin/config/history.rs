@@ -2,10 +2,10 @@
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_config::center::version::{VersionInfo, VersionSource};
 use holdfast_config_editor::{Changes, Diff, Overwrite};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 

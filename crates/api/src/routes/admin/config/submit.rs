@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::Class;
 use holdfast_config::center::Center;
 use holdfast_config::center::version::{Provenance, VersionSource, text_hash};
 use holdfast_config_editor::{Caller, Change, Changes, Edit, Finding, Proposal, Report, Review, Snapshot};
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
 use holdfast_shard_api::{ApplyError, StaffRouter};
 use holdfast_text::normalize::line;

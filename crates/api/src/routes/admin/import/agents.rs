@@ -6,11 +6,11 @@
 
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_config::center::version::VersionSource;
 use holdfast_config_editor::{Edit, Finding, Proposal};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_spreadsheet::Row;
 
 use super::agent_layout::fill_defaults;

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::{
     Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
     is_placeholder, limits,
 };
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
 use holdfast_text::normalize::fold;

@@ -17,8 +17,8 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
 use axum::response::Response;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, meant};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::StaffRouter;
 use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, Row, Sheet, SheetError};
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_spreadsheet::{Cause, Row, RowProblem, SheetColumn};
 use holdfast_text::normalize::nearest;
 

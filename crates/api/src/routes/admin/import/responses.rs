@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{NAME_CHARS, RESPONSES_BYTES};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::{ApplyError, Document};
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
 use holdfast_text::normalize::{fold, lines};

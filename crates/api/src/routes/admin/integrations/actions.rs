@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_api_types::enums::ActionOutcomeJson;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
 use holdfast_config::center::integrations::Action;
-use holdfast_outbound::json::enums::ActionOutcomeJson;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Failure;
 use holdfast_outbound::outbound::actions::{Reply, request_body};
 use serde::{Deserialize, Serialize};

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use axum::Json;
 use bytes::Bytes;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::time::Moment;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::health::{Health, Kind, Snapshot};
 use holdfast_shard_api::background::JournalSource;

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::{ErrorClass, Finding};
 use holdfast_config::center::Center;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::health::{Kind, Stage, TestFailure};
 use serde::Serialize;

@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use holdfast_privacy::api::{
     Erasure, ErasureCertificate, ErasureKey, ErasurePage, ErasurePreview, NewErasure, PrivacyRecord,
     PrivacyRecords, Replayed,

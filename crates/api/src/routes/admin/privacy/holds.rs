@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_privacy::Requester;
 use holdfast_privacy::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 

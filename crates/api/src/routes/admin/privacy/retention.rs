@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::http::StatusCode;
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use holdfast_privacy::api::{DateConfirmation, RetentionStatus};
 
 use crate::http::Body;

@@ -6,12 +6,12 @@ use axum::extract::Path;
 use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt as _;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
 use holdfast_files::{FileCopy, Upload};
 use holdfast_import_export::api::Action;
 use holdfast_import_export::server::{NamedFile, Records};
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::{records, run_action};
 use crate::http::Params;

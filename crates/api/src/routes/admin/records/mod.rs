@@ -7,6 +7,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_import_export::api::{
     Action, BATCH_BODY_BYTES, BATCH_ENTRIES, Batch, BatchResults, ExportPage, NewRecordsRun, RecordsRun,
@@ -15,7 +16,6 @@ use holdfast_import_export::api::{
 use holdfast_import_export::archive::Filter;
 use holdfast_import_export::entry::Section;
 use holdfast_import_export::server::{FileStore, Options, Records};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::StaffRouter;
 
 use super::LargeBody;

@@ -3,9 +3,9 @@
 pub mod verify;
 
 use axum::Json;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_config::center::{read_duration, write_duration};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use holdfast_store::status::{Phase, StoreStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -10,8 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::REPEAT_AFTER;
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Value, json};
 use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
 

@@ -6,9 +6,9 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Seq;
 use holdfast_domain::session::event::{Event, EventKind, LeaveReason};
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Value, json};
 
 use super::clients::Client;

@@ -5,7 +5,7 @@ use axum::body::Bytes;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, Method, header};
 use axum::response::{IntoResponse, Response};
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 
 /// The cookie by which a CometD server recognizes a browser.
 const BROWSER: &str = "BAYEUX_BROWSER";

@@ -20,9 +20,11 @@ use axum::extract::ws::WebSocketUpgrade;
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
+pub use clients::Clients;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{POLL_SECONDS, WIRE_BYTES};
 use holdfast_config::center::Center;
-use holdfast_outbound::json::errors::{Code, Problem};
+pub use relay::{Relay, answer_relayed};
 
 use self::clients::Client;
 use self::protocol::{Caller, Messages, Poll, Reply};
@@ -31,9 +33,6 @@ use crate::http::buffer;
 use crate::live::socket::accept;
 use crate::policy::{Address, ApiState};
 use crate::routes::RouteState;
-
-pub use clients::Clients;
-pub use relay::{Relay, answer_relayed};
 
 /// Whether a path is a CometD endpoint. Clients may append the message type.
 pub fn is_comet(rest: &str) -> bool {

@@ -5,8 +5,8 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::POLL_SECONDS;
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Map, Value, json};
 use tokio::sync::SemaphorePermit;
 

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use axum::extract::ws::{Message, WebSocket};
 use futures_util::StreamExt as _;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{POLL_SECONDS, SILENT_AFTER};
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_runtime::watch;
 
 use super::clients::Client;

@@ -2,7 +2,7 @@
 //! of its text, so the size of the body is not enough of a limit. The parser itself limits nesting to 128
 //! levels.
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 
 /// Values in one document: more than fit into the largest text that a conversation stores.
 const MAX_VALUES: usize = 20_000;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use serde_json::Value;
 
 use crate::http::multipart::{self, MAX_FIELDS, too_many_fields};

@@ -1,8 +1,8 @@
 //! An agent sets their own absence.
 
 use axum::http::StatusCode;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::{self, Moment};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::{self, Moment};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::board::AgentRowState;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::board::AgentRowState;
-use holdfast_outbound::json::time::Moment;
 use holdfast_text::normalize::{fold, searchable};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -13,13 +13,13 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::frames::{AgentState, OfferDetails};
+use holdfast_api_types::responses::Written;
+use holdfast_api_types::{acts, bodies};
 use holdfast_base::limits::{MAILBOX_PLACES, POLL_SECONDS};
 use holdfast_base::types::AgentId;
 use holdfast_domain::agent::event::{AgentAct, Stage};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::frames::{AgentState, OfferDetails};
-use holdfast_outbound::json::responses::Written;
-use holdfast_outbound::json::{acts, bodies};
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::{AgentSummary, Delivery, Mailbox, Principal};
 use holdfast_text::normalize::line;

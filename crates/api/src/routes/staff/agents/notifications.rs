@@ -2,10 +2,10 @@
 
 use axum::Json;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::push::web::Subscription;
 use holdfast_config_store::accounts::preferences::{NotificationSettings, PushDevice, QuietTimes};
 use holdfast_config_store::passwords::password_mark;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::push::staff::hosts;
 use jiff::civil::Time;
 use jiff::tz::TimeZone;

@@ -3,8 +3,8 @@
 use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Seq;
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::http::Params;
 use crate::live::connection::{Peer, serve};

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::NAME_CHARS;
 use holdfast_config_store::accounts::preferences::StoredView;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_text::normalize::line;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,9 +1,9 @@
 //! Blocks the customer of a conversation: a channel's sender by address, and a web visitor by contact.
 
 use axum::Json;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_config::center::read_duration;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use holdfast_store::addresses::Block;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

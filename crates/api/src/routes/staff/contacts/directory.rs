@@ -1,8 +1,8 @@
 //! The list of all contacts.
 
 use axum::Json;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::ContactId;
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 

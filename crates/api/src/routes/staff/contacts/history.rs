@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::session::RecordHead;
+use holdfast_api_types::time::Moment;
 use holdfast_domain::contact::{Change, limits};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::session::RecordHead;
-use holdfast_outbound::json::time::Moment;
 use holdfast_store::contacts::{HistoryCursor, HistoryEntry};
 
 use super::bodies::AddItem;

@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::time;
 use holdfast_base::types::ContactId;
 use holdfast_config::center::{Center, Service, meant};
 use holdfast_domain::contact::{
     self, ContactError, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits,
 };
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::time;
 use holdfast_text::masking::Masks;
 use holdfast_text::normalize::{fold, hint, line, lines};
 

@@ -1,10 +1,10 @@
 //! Searches the items that other systems have added to contacts, under the rules for contact history.
 
 use axum::Json;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::search::Snippet;
+use holdfast_api_types::time::Moment;
 use holdfast_domain::contact::EntryId;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::search::Snippet;
-use holdfast_outbound::json::time::Moment;
 use holdfast_search::indexer::item_excerpts;
 use holdfast_search::{Hit, Query, Request};
 use serde::Serialize;

@@ -1,8 +1,8 @@
 //! Merging two contacts, and undoing a merge.
 
 use axum::Json;
+use holdfast_api_types::errors::Problem;
 use holdfast_domain::contact::Change;
-use holdfast_outbound::json::errors::Problem;
 
 use super::bodies::{MergeContact, SplitContact};
 use super::input::{Sanitizer, contact_id};

@@ -3,10 +3,10 @@
 use axum::Json;
 use axum::extract::RawPathParams;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::SessionId;
 use holdfast_domain::contact::{Change, EntryId};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::time::Moment;
 
 use super::bodies::AddNote;
 use super::input::Sanitizer;

@@ -3,9 +3,9 @@
 use axum::Json;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
 use holdfast_domain::contact::Change;
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::bodies::{CreateContact, EditContact};
 use super::history::newest_attributes;

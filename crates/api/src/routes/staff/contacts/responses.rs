@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::responses::session::RecordHead;
+use holdfast_api_types::time::Moment;
 use holdfast_domain::contact::{self, Item, Profile, Written};
-use holdfast_outbound::json::responses::session::RecordHead;
-use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
+use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::flow::templates::Context;
 use holdfast_domain::contact::{Contact, Written};
-use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::Summary;
 
 use super::bodies::IdentifySession;

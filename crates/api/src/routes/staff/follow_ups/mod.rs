@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::session::RecordHead;
+use holdfast_api_types::time::Moment;
 use holdfast_domain::session::{FollowUpReason, Head};
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::session::RecordHead;
-use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -70,7 +70,7 @@ struct FollowUpDetail<'a> {
     entry: FollowUpItem<'a>,
     reach: FollowUpReach<'a>,
     /// The userdata in the namespace `customer`, such as the answers to the pre-chat form.
-    #[serde(serialize_with = "holdfast_outbound::json::event::stored_texts")]
+    #[serde(serialize_with = "holdfast_api_types::event::stored_texts")]
     data: BTreeMap<&'a str, &'a str>,
 }
 

@@ -1,10 +1,10 @@
 //! How a reply would reach the customer of a listed conversation, or why it would not.
 
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::channel::OfferedTemplate;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_domain::session::Recipient;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::channel::OfferedTemplate;
 use holdfast_shard_api::Summary;
 use serde::Serialize;
 use utoipa::ToSchema;

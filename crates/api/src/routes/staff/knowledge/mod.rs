@@ -4,7 +4,7 @@ mod articles;
 mod assist;
 mod changes;
 
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::Error;
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::{WriteError, WriteRejection};

@@ -1,12 +1,12 @@
 //! Record lists with a text query, or with a filter that the store's lists do not have.
 
 use axum::Json;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::search::Snippet;
 use holdfast_base::types::SessionId;
 use holdfast_config::center::Center;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::DeadlineKind;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_search::indexer::{Key, state_filter};
 use holdfast_search::{Filter, Hit, Query, Request};
 use holdfast_shard_api::{RecordPage, RecordQuery};

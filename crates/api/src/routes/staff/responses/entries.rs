@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::http::HeaderMap;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::NewVersion;
 use holdfast_base::limits::NAME_CHARS;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::NewVersion;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

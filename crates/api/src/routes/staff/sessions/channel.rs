@@ -2,16 +2,14 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::channel::{OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel};
+use holdfast_api_types::time::Moment;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::content::Template;
 use holdfast_domain::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::channel::{
-    OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel,
-};
-use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::Summary;
 
 use crate::policy::{Caller, Session};

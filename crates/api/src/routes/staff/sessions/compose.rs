@@ -1,12 +1,12 @@
 //! The subject, Cc addresses and forwarded messages of a new email.
 
+use holdfast_api_types::acts::messaging::{cc_list, email_address};
+use holdfast_api_types::bodies::StaffCreate;
+use holdfast_api_types::errors::Problem;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email;
-use holdfast_outbound::json::acts::messaging::{cc_list, email_address};
-use holdfast_outbound::json::bodies::StaffCreate;
-use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::outbound::ascii_address;
 
 use crate::policy::{Caller, Forwarded};

@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::Path;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -4,8 +4,8 @@ use axum::Json;
 use axum::body::Body;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::Written;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::Written;
 
 use crate::http::Params;
 use crate::policy::files::{self, FileLimits, Link};

@@ -1,7 +1,7 @@
 //! The HTML of received emails.
 
 use axum::Json;
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -2,9 +2,9 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::Written;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::Written;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -4,11 +4,11 @@ use std::collections::VecDeque;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::routing::{SessionRouting, VisibleNames};
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::routing::{SessionRouting, VisibleNames};
 use holdfast_shard_api::Principal;
 
 use crate::policy::{ApiState, Caller, Permission, Session};

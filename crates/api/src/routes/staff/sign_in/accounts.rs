@@ -1,10 +1,10 @@
 //! Maps an identity provider's user to an account. An email address can be changed, reused or forged, so an
 //! account is bound to the issuer and subject of its first sign-in instead.
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Binding;
 use holdfast_config::center::{Person, SignIn};
-use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::auth::oidc::{Groups, Identity};
 use crate::policy::Roster;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::SignedIn;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config_store::accounts::security::AccountSecurity;
 use holdfast_config_store::passwords::password_mark;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::SignedIn;
 use holdfast_text::normalize::fold;
 
 use super::{CREDENTIAL_BYTES, device, record_sign_in, sign_in_end, verify_password};

@@ -4,9 +4,9 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::{Binding, is_sign_in_name};
-use holdfast_outbound::json::errors::{Code, Problem};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

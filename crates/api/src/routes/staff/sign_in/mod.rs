@@ -15,15 +15,15 @@ use std::sync::Arc;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::bodies;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::SignedIn;
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
-use holdfast_outbound::json::bodies;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::SignedIn;
 use holdfast_shard_api::RequestError;
 use holdfast_text::normalize::line;
 

@@ -1,10 +1,10 @@
 //! Changing one's own password.
 
 use axum::Json;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::SignedIn;
 use holdfast_base::types::AgentId;
 use holdfast_config_store::passwords::password_mark;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::SignedIn;
 use holdfast_text::normalize::composed;
 use serde::Deserialize;
 use utoipa::ToSchema;

@@ -3,10 +3,10 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_config_store::accounts::security::AccountSecurity;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_text::normalize::lines;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -4,10 +4,10 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use futures_util::future::join_all;
+use holdfast_api_types::bodies;
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, Passwords, SignIn};
-use holdfast_outbound::json::bodies;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::health::Kind;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -3,9 +3,9 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::responses::SignedIn;
 use holdfast_config_store::accounts::security::AccountSecurity;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::responses::SignedIn;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use holdfast_statistics::query::Selection;
 use holdfast_statistics::reports::Dimension;
 

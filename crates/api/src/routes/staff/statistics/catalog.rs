@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
-use holdfast_outbound::json::errors::Problem;
+use holdfast_api_types::errors::Problem;
 use holdfast_statistics::reports::metric::{BREAKDOWNS, Description, METRICS, Unit};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -3,10 +3,10 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use futures_util::future::try_join_all;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::responses::session::RecordHead;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::responses::session::RecordHead;
-use holdfast_outbound::json::time::Moment;
 use holdfast_statistics::query::{ContributionPage, Cursor, DrillDown};
 use holdfast_statistics::reports::metric::{Breakdown, Metric, Subject};
 use holdfast_text::normalize::fold;

@@ -1,7 +1,7 @@
 //! `GET /v1/statistics/export`: one dataset for a period, streamed as CSV or Parquet.
 
 use axum::response::Response;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
 use holdfast_statistics::query::QueryError;
 use holdfast_statistics::reports::table::{Format, TableWriter};

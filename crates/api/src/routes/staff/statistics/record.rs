@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_api_types::enums::{AudienceJson, RoleJson};
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_outbound::json::enums::{AudienceJson, RoleJson};
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use holdfast_statistics::aggregate::{Breakdown, DEFINITION_VERSION, Engagement, PartyTotals, QueueEntry};
 use holdfast_statistics::reports::Basis;
 use holdfast_statistics::reports::metric::{METRICS, Options};

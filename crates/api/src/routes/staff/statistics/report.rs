@@ -5,9 +5,9 @@ use std::io;
 use std::sync::Arc;
 
 use axum::response::Response;
+use holdfast_api_types::errors::Problem;
+use holdfast_api_types::time::Moment;
 use holdfast_config::center::Center;
-use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time::Moment;
 use holdfast_statistics::aggregate::DEFINITION_VERSION;
 use holdfast_statistics::progress::Status;
 use holdfast_statistics::query;

@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use axum::Json;
+use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_domain::session::lookup::Lookup;
-use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::json::time::Moment;
 use holdfast_search::indexer::{Key, unanswered_filter};
 use holdfast_search::{Filter, Request};
 use holdfast_shard_api::RecordQuery;

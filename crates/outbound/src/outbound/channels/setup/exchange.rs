@@ -1,5 +1,6 @@
 //! Replies to an admin's test message, and reports what became of the reply.
 
+use holdfast_api_types::enums::{DeliveryReasonJson, ReceiptStatusJson};
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_channel_adapters::Finding;
@@ -9,7 +10,6 @@ use holdfast_shard_api::RequestError;
 use serde::{Deserialize, Serialize};
 
 use super::Checked;
-use crate::json::enums::{DeliveryReasonJson, ReceiptStatusJson};
 use crate::outbound::channels::{Channels, Topic, system};
 
 const REPLY: &str = "Holdfast received your test message.";

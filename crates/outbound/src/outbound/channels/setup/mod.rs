@@ -6,14 +6,13 @@ mod exchange;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use holdfast_api_types::errors::Code;
+use holdfast_config::center::messaging::ChannelKind;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 pub use self::exchange::{TestProgress, TestRequest, test_phrase};
-use holdfast_config::center::messaging::ChannelKind;
-
 use super::{Account, Channels};
-use crate::json::errors::Code;
 use crate::outbound::http_client::{self, LazyClient};
 
 /// The request that tests whether a webhook URL reaches its channel.

@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
+use holdfast_api_types::errors::Problem;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::redaction::{QuoteFinder, RANGES_MAX, TEXT, is_subject};
-use holdfast_outbound::json::errors::Problem;
 
 use super::thread::{MATCHES_MAX, Match};
 use super::{Redactor, Selection};

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::event::{CharRange, EventKind};
 use holdfast_domain::session::redaction::Inheritable;
 use holdfast_history::related::Relation;
-use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::Receipt;
 
 use super::{Redactor, Selection, find_event};

@@ -1,0 +1,149 @@
+//! Maps each kind of event to its JSON.
+
+use holdfast_base::types::{AgentId, PartyId, ReservationId, Via};
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{
+    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, Target,
+};
+
+use super::center::RequirementsJson;
+use super::messaging::MessageMetaJson;
+use super::notice::NoticeJson;
+use super::{EventKindJson, FlowStepState, PartyJson, TransferTarget};
+use crate::time::Moment;
+
+impl<'a> EventKindJson<'a> {
+    pub(super) fn new(kind: &'a EventKind, staff: bool) -> Self {
+        match kind {
+            EventKind::Created(init) => Self::created(init, staff),
+            EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, staff) },
+            EventKind::Left { party, reason, then } => Self::left(*party, *reason, *then),
+            EventKind::Away { party, .. } => Self::Away { party: party.0 },
+            EventKind::Back(party) => Self::Back { party: party.0 },
+            EventKind::Message { text, rich, meta } => {
+                Self::message(text, rich.as_deref(), MessageMetaJson::new(meta.as_deref(), staff))
+            }
+            EventKind::Notice(notice) => Self::Notice(NoticeJson::new(notice, staff)),
+            EventKind::Data { set, removed } => Self::Data { set, removed },
+            EventKind::Step { step, state } => Self::flow(step, state),
+            EventKind::Queued { queue, priority, since, requirements } => {
+                let requirements = requirements.as_deref().filter(|_| staff).map(RequirementsJson::from);
+                Self::Queued { queue, priority: *priority, since: Moment(*since), requirements }
+            }
+            EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
+                let (reservation, reasons) = (reservation.to_string(), reasons.as_deref().map(Into::into));
+                Self::Offered { reservation, agent: &agent.0, queue, deadline: Moment(*deadline), reasons }
+            }
+            EventKind::OfferEnded { reservation, why } => {
+                Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
+            }
+            EventKind::Assigned { reservation, agent, via } => Self::assigned(*reservation, agent, *via),
+            EventKind::Concluded { reservation, agent, why } => {
+                Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
+            }
+            EventKind::Transferred(target) => Self::transferred(target),
+            EventKind::Disposition { code } => Self::Disposition { code },
+            EventKind::Note { text, mentions, .. } => Self::note(text, mentions),
+            EventKind::InboxChanged(it) => it.as_ref().into(),
+            EventKind::Seen(it) => Self::Seen { agent: &it.agent.0, through: it.through.0 },
+            EventKind::Completing(it) => it.into(),
+            EventKind::CompletionCanceled => Self::CompletionCanceled,
+            EventKind::Linked(it) => it.into(),
+            EventKind::Action(it) => Self::Action(it.as_ref().into()),
+            EventKind::RuleApplied(it) => Self::rule_applied(it),
+            EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
+            EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
+            EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
+            EventKind::FileGone { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
+            EventKind::Identified(it) => it.into(),
+            EventKind::ConsultRequested(it) => it.into(),
+            EventKind::ConsultOffered(it) => it.into(),
+            EventKind::ConsultOfferEnded(it) => it.into(),
+            EventKind::ConsultAccepted(it) => it.into(),
+            EventKind::ConsultEnded(it) => it.into(),
+            EventKind::Parked(it) => it.into(),
+            EventKind::Unparked(it) => it.into(),
+            EventKind::TagsChanged(it) => it.into(),
+            EventKind::ReplyDeadlineMissed(it) => it.into(),
+            EventKind::FollowUpResolved(it) => it.into(),
+            EventKind::DeliveryTargetAdded(it) => Self::delivery_target_added(it, staff),
+            EventKind::DeliveryTargetRemoved(it) => it.into(),
+            EventKind::DeliveryRecorded(it) => Self::delivery_recorded(it, staff),
+            EventKind::DeliveryStatus(it) => it.into(),
+            EventKind::ResendRequested(it) => it.into(),
+            EventKind::AttachmentPending(it) => Self::attachment_pending(it, staff),
+            EventKind::AttachmentFailed(it) => it.into(),
+            EventKind::Reaction(it) => it.into(),
+            EventKind::MessageEdited(it) => it.into(),
+            EventKind::MessageDeleted(it) => it.into(),
+            EventKind::MessageRedacted(it) => it.into(),
+            EventKind::OptOutChanged(it) => it.into(),
+            EventKind::Superseded => Self::Superseded,
+            EventKind::Settled { .. } => Self::Settled,
+            EventKind::Unknown(_) => Self::Later,
+        }
+    }
+
+    fn assigned(reservation: ReservationId, agent: &'a AgentId, via: Via) -> Self {
+        let via = (via != Via::Offer).then(|| via.into());
+        Self::Assigned { reservation: reservation.to_string(), agent: &agent.0, via }
+    }
+
+    fn rule_applied(it: &'a RuleApplied) -> Self {
+        Self::RuleApplied { rule: &it.rule, title: &it.title, skipped: &it.skipped }
+    }
+
+    fn left(party: PartyId, reason: LeaveReason, then: AfterLeave) -> Self {
+        Self::Left { party: party.0, reason: reason.into(), then: then.into() }
+    }
+
+    fn transferred(target: &'a Target) -> Self {
+        let (to, r#return) = match target {
+            Target::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
+            Target::Queue(queue) => (TransferTarget::Queue(queue), None),
+            Target::Step { step, returns } => (TransferTarget::Step(step), Some(*returns)),
+        };
+        Self::Transferred { to, r#return }
+    }
+
+    fn note(text: &'a str, mentions: &'a [AgentId]) -> Self {
+        Self::Note { text, mentions: mentions.iter().map(|agent| agent.0.as_str()).collect() }
+    }
+
+    fn created(init: &'a SessionInit, staff: bool) -> Self {
+        let data = init.data.iter().filter(|(key, _)| staff || key.starts_with("customer."));
+        let reopened = init.reopened.as_deref().filter(|_| staff);
+        let source = init.channel.as_ref().and_then(|channel| channel.forwarded_from).filter(|_| staff);
+        Self::Created {
+            service: &init.service,
+            unit: staff.then_some(init.unit.as_str()),
+            contact: staff.then_some(&init.contact),
+            identity: init.identity.as_deref().filter(|_| staff),
+            data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
+            thread: reopened.map(|reopened| reopened.thread.to_string()),
+            reopens: reopened.map(|reopened| reopened.reopens.to_string()),
+            forwarded_from: source.map(|session| session.to_string()),
+            channel: init.channel.as_ref().map(|channel| channel.name.as_str()),
+        }
+    }
+
+    fn flow(step: &'a str, state: &'a StepState) -> Self {
+        match state {
+            StepState::Begun | StepState::Entered(_) => {
+                Self::Flow { step, state: FlowStepState::Begun, result: None }
+            }
+            StepState::Done(result) => Self::Flow { step, state: FlowStepState::Done, result: Some(result) },
+        }
+    }
+
+    fn message(text: &'a str, rich: Option<&'a Rich>, meta: MessageMetaJson<'a>) -> Self {
+        let (content, answer, attributes, template) = match rich {
+            None => (None, None, None, None),
+            Some(Rich::Content(content)) => (Some(content.into()), None, None, None),
+            Some(Rich::Answer(answer)) => (None, Some(answer.into()), None, None),
+            Some(Rich::Attributes(attributes)) => (None, None, Some(attributes), None),
+            Some(Rich::Template(template)) => (None, None, None, Some(template.into())),
+        };
+        Self::Message { text, content, answer, attributes, template, meta }
+    }
+}

@@ -1,0 +1,77 @@
+//! How and when the customer of an open chat gets a reply.
+
+use holdfast_base::types::Time;
+use holdfast_domain::session::{Deferral, ReplyOutlook};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::time::Moment;
+
+/// How and when the customer gets a reply.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ReplyStatus {
+    /// Present once the customer was told that the reply comes later. It stays for the rest of the chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    deferred: Option<DeferralReason>,
+    /// Present while the conversation is not kept, because the customer has left no message.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    needs_message: bool,
+    /// Present if the client should ask for an email address, and set it as the userdata `customer.email`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    asks_email: bool,
+    /// Present if unread messages are sent by email.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    by_email: bool,
+    /// Present while the conversation is parked.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    parked: bool,
+    /// When the service opens next, while it is closed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    opens_at: Option<Moment>,
+    /// The configured reply deadline, in seconds of opening time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    within_s: Option<u64>,
+    /// Seconds after which a disconnected customer leaves the chat and the queue. Absent if they never do.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    leave_after_s: Option<u64>,
+}
+
+/// Why the reply comes later.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum DeferralReason {
+    Closed,
+    Unstaffed,
+    Full,
+    Slow,
+    Reply,
+}
+
+impl ReplyStatus {
+    pub(super) fn new(outlook: &ReplyOutlook) -> Self {
+        Self {
+            deferred: outlook.deferred.map(|why| match why {
+                Deferral::Closed => DeferralReason::Closed,
+                Deferral::Unstaffed => DeferralReason::Unstaffed,
+                Deferral::Full => DeferralReason::Full,
+                Deferral::Slow => DeferralReason::Slow,
+                Deferral::Reply => DeferralReason::Reply,
+            }),
+            needs_message: outlook.needs_message,
+            asks_email: outlook.asks_email,
+            by_email: outlook.by_email,
+            parked: outlook.is_parked,
+            opens_at: None,
+            within_s: outlook.within.map(|millis| millis / 1_000),
+            leave_after_s: outlook.leave_after.map(|millis| millis / 1_000),
+        }
+    }
+
+    pub(super) fn opening_at(self, opens_at: Option<Time>) -> Self {
+        Self { opens_at: opens_at.map(Moment), ..self }
+    }
+}
