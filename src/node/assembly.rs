@@ -151,7 +151,7 @@ pub async fn run(
         Role::Node => tracing::info!(version, node, "starting the node"),
         Role::Edge => tracing::info!(version, node, "starting the edge"),
     }
-    runtime.spawn_blocking(Box::new(holdfast_outbound::outbound::http_client::check_root_certificates));
+    runtime.spawn_blocking(Box::new(holdfast_integrations::http_client::check_root_certificates));
     let serving = Serving::new(Arc::clone(&runtime));
     let ops = Ops::new(serving.lifecycle.clone(), Arc::clone(&runtime));
     let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;

@@ -13,7 +13,7 @@ const ORDER: [(&str, &str); 9] = [
         "crates/shard/src/",
         "fence generation restore takeovers services matchmaker directory worker membership router start",
     ),
-    ("crates/outbound/src/", "files decisions json outbound"),
+    ("crates/integrations/src/", "files decisions json outbound"),
     ("crates/api/src/", "scenes http auth responses policy resource transcript acts live routes"),
     ("src/", "cassandra node resolver"),
 ];

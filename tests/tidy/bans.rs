@@ -42,7 +42,7 @@ const OWNED: [(&str, &[&str]); 7] = [
         "reqwest::",
         &[
             "src/node/",
-            "crates/outbound/src/outbound/",
+            "crates/integrations/src/",
             "crates/api/src/auth/oidc/",
             "crates/api/src/routes/gms/upstream",
         ],

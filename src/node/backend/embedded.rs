@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use anyhow::Context as _;
 use holdfast_base::limits;
-use holdfast_outbound::outbound::Outbound;
+use holdfast_integrations::Outbound;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_store::rows::BoxFuture;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use holdfast_integrations::Outbound;
+use holdfast_integrations::knowledge::embeddings::EmbeddingJob;
+use holdfast_integrations::knowledge::{self, Knowledge};
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::import::Importer;
-use holdfast_outbound::outbound::Outbound;
-use holdfast_outbound::outbound::knowledge::embeddings::EmbeddingJob;
-use holdfast_outbound::outbound::knowledge::{self, Knowledge};
 use holdfast_shard_api::StaffRouter;
 
 const DEMO_ARTICLES: &str = include_str!("../../../config/demo-articles.jsonl");

@@ -6,7 +6,7 @@ use std::sync::{Arc, Weak};
 use holdfast_api::policy::privacy;
 use holdfast_audit::{AuditLog, Event};
 use holdfast_base::types::{JournalId, Time};
-use holdfast_outbound::outbound::channels::Channels;
+use holdfast_integrations::channels::Channels;
 use holdfast_privacy::api::{ErasureStatus, RetentionPass};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, PrivacyJob};
 use holdfast_shard_api::{BoxFuture, StaffRouter};

@@ -21,7 +21,7 @@ use holdfast_domain::session::event::{
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_files::FileCopy;
 use holdfast_files::backend::{Bucket, open_bucket_with, open_directory};
-use holdfast_outbound::outbound::Outbound;
+use holdfast_integrations::Outbound;
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
-use holdfast_outbound::outbound::channels::setup::{TemplateTable, test_phrase};
+use holdfast_integrations::channels::setup::{TemplateTable, test_phrase};
 use holdfast_runtime::{Runtime, SystemRuntime};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 

@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use holdfast_config::center::integrations::schema::remove_unsupported_patterns;
 use holdfast_config_store::secrets::read_secret_files;
-use holdfast_outbound::outbound::Outbound;
+use holdfast_integrations::Outbound;
 use holdfast_runtime::SystemRuntime;
 use holdfast_text::normalize::{hint, is_invisible};
 use serde_json::{Value, json};

@@ -83,7 +83,7 @@ impl Node {
                 .ok()
                 .context("no key: set HOLDFAST_KEY to an API key or admin token, or use --key-file")?,
         };
-        let client = holdfast_outbound::outbound::http_client::build(limit)?;
+        let client = holdfast_integrations::http_client::build(limit)?;
         let url = url.trim_end_matches('/').to_owned();
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }

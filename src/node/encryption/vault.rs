@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use holdfast_encryption::keys::{Key, WrappedKey};
-use holdfast_outbound::outbound::http_client;
+use holdfast_integrations::http_client;
 use reqwest::{Client, ClientBuilder, StatusCode, redirect};
 use secrecy::zeroize::Zeroizing;
 use secrecy::{ExposeSecret as _, SecretString};

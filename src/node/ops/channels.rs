@@ -9,6 +9,10 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::routing::post;
 use axum::{Json, Router};
 use holdfast_audit::{Class, Outcome};
+pub use holdfast_integrations::channels::setup::{
+    Checked, FurtherTemplate, TestProgress, TestRequest, WebhookSetup,
+};
+use holdfast_integrations::channels::{Account, Channels, NoAccount, is_test_phrase};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -17,10 +21,6 @@ use super::admin::admin;
 use super::center::closed;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
-pub use holdfast_outbound::outbound::channels::setup::{
-    Checked, FurtherTemplate, TestProgress, TestRequest, WebhookSetup,
-};
-use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
 
 /// The action in audit lines.
 const TRY: &str = "try a channel";

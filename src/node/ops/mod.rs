@@ -32,7 +32,7 @@ use holdfast_api::routes::openapi::describe;
 use holdfast_audit::AuditLog;
 use holdfast_base::limits;
 use holdfast_files::Files;
-use holdfast_outbound::outbound::channels::Channels;
+use holdfast_integrations::channels::Channels;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::StaffRouter;
 pub use problem::Problem;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_outbound::outbound::Failure;
-use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
-use holdfast_outbound::outbound::mcp::response::EventStream;
+use holdfast_integrations::Failure;
+use holdfast_integrations::bots::{dialogflow, lex, llm, rasa, webhook};
+use holdfast_integrations::mcp::response::EventStream;
 use holdfast_shard_api::outbound::Answer;
 
 use super::Reader;

@@ -28,8 +28,8 @@ const ENUMS: [(&str, &str); 5] = [
     ("Act", "crates/domain/src/session/input.rs"),
     ("OutboundRequest", "crates/domain/src/session/effects/outbound.rs"),
     ("TargetKind", "crates/domain/src/session/event/messaging/delivery.rs"),
-    ("Kind", "crates/outbound/src/outbound/health/mod.rs"),
-    ("Feature", "crates/outbound/src/outbound/model/mod.rs"),
+    ("Kind", "crates/integrations/src/health/mod.rs"),
+    ("Feature", "crates/integrations/src/model/mod.rs"),
 ];
 /// A source file with one of these sends to another system.
 const SENDERS: [&str; 5] =
@@ -99,7 +99,7 @@ fn every_route_act_and_outbound_request_is_tested_or_exempt() {
     let mut all: BTreeSet<String> = api.names().collect();
     all.extend(ENUMS.iter().flat_map(|(name, file)| variants(name, file)));
     all.extend(
-        ["crates/outbound/src", "crates/api/src"].iter().flat_map(|folder| senders(Path::new(folder))),
+        ["crates/integrations/src", "crates/api/src"].iter().flat_map(|folder| senders(Path::new(folder))),
     );
 
     let mut listed = BTreeSet::new();

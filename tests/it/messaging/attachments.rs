@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
-use holdfast_outbound::outbound::channels::hosts::{AllowedHosts, Forbidden, PublicResolver, Trust};
+use holdfast_integrations::channels::hosts::{AllowedHosts, Forbidden, PublicResolver, Trust};
 use holdfast_simulator::{Action, Kind};
 use reqwest::dns::Resolve as _;
 use serde_json::{Value, json};

@@ -1,11 +1,11 @@
 //! Signs the tokens of links in outbound messages.
 
 use holdfast_base::types::Time;
-use holdfast_outbound::outbound::link::Link;
+use holdfast_integrations::link::Link;
 
 use super::token::{Claim, Purpose, Signer};
 
-/// See [`SignLink`](holdfast_outbound::outbound::link::SignLink).
+/// See [`SignLink`](holdfast_integrations::link::SignLink).
 #[must_use]
 pub fn sign(secret: &[u8; 32], link: Link, expires: Time) -> String {
     let claim = match link {

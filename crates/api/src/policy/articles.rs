@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use holdfast_api_types::errors::{Code, Problem};
+use holdfast_integrations::knowledge::Knowledge;
 use holdfast_knowledge::Article;
-use holdfast_outbound::outbound::knowledge::Knowledge;
 
 use super::{Caller, Permission, Reach};
 

@@ -20,7 +20,7 @@ use holdfast_domain::session::{Head, RecordState, Rejection};
 use holdfast_history::fingerprints::{Fingerprint, Fingerprints};
 use holdfast_history::redaction::unlist_redacted;
 use holdfast_history::related::{Relation, Relative};
-use holdfast_outbound::outbound::knowledge::assist::{ModelMasks, Transcript};
+use holdfast_integrations::knowledge::assist::{ModelMasks, Transcript};
 use holdfast_routing::WaitReport;
 use holdfast_search::Excerpts;
 use holdfast_shard_api::background::erasure::Holds as _;

@@ -1,7 +1,7 @@
 //! The emails that a channel could not read, or that count as spam.
 
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_outbound::outbound::channels::Unread;
+use holdfast_integrations::channels::Unread;
 use tokio::sync::Semaphore;
 
 use super::{Caller, Permission};

@@ -13,9 +13,9 @@ use holdfast_base::limits::{
 use holdfast_base::types::{MessageId, PartyId, SessionId, Time};
 use holdfast_decision_log::DecisionLog;
 use holdfast_files::Files;
-use holdfast_outbound::outbound::Outbound;
-use holdfast_outbound::outbound::channels::Channels;
-use holdfast_outbound::outbound::knowledge::Knowledge;
+use holdfast_integrations::Outbound;
+use holdfast_integrations::channels::Channels;
+use holdfast_integrations::knowledge::Knowledge;
 use holdfast_privacy::HoldCache;
 use holdfast_runtime::{Runtime, oneshot, watch};
 use holdfast_shard_api::SessionRouter;

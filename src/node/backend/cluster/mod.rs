@@ -28,7 +28,7 @@ use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Port, Services};
 use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
 use holdfast_config::center;
-use holdfast_outbound::outbound::Outbound;
+use holdfast_integrations::Outbound;
 use holdfast_runtime::Runtime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::membership::Isolated;
@@ -153,7 +153,7 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     });
     watching.levels.set_stored(many.router.journals().center().level);
     wires.served.serves(many.serve.clone(), None);
-    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_outbound::outbound::push::vapid_key);
+    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_key);
     wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
     let router = many.router.clone();
     let isolated = many.isolated.clone();

@@ -103,7 +103,7 @@ async fn scrape(settings: &Settings) -> Option<String> {
     // After `init --cluster`, the peers' CA also signs the ops listener's certificate.
     let ca = settings.listen.peer.tls_ca.as_ref().and_then(|file| std::fs::read(file).ok());
     let roots = reqwest::Certificate::from_pem_bundle(&ca.unwrap_or_default()).unwrap_or_default();
-    let client = holdfast_outbound::outbound::http_client::build(|builder| {
+    let client = holdfast_integrations::http_client::build(|builder| {
         builder.timeout(SCRAPE_TIMEOUT).no_proxy().tls_certs_merge(roots.clone())
     });
     client.ok()?.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_outbound::outbound::digest::{Pending, Reason, Recipient};
+use holdfast_integrations::digest::{Pending, Reason, Recipient};
 use serde_json::json;
 
 use super::smtp_server::{Behavior, SmtpServer};

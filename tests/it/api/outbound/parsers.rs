@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_domain::session::input::BotAct;
-use holdfast_outbound::outbound::Failure;
-use holdfast_outbound::outbound::bots::{dialogflow, lex, llm, rasa};
+use holdfast_integrations::Failure;
+use holdfast_integrations::bots::{dialogflow, lex, llm, rasa};
 use holdfast_shard_api::outbound::Answer;
 use serde_json::{Value, json};
 

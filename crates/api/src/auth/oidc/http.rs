@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_outbound::outbound::health::{Stage, TestFailure};
-use holdfast_outbound::outbound::http_client::{LazyClient, describe};
+use holdfast_integrations::health::{Stage, TestFailure};
+use holdfast_integrations::http_client::{LazyClient, describe};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::SignIn;
-use holdfast_outbound::outbound::health::{Stage, TestFailure};
+use holdfast_integrations::health::{Stage, TestFailure};
 use holdfast_runtime::Runtime;
 use jsonwebtoken::jwk::{Jwk, JwkSet, PublicKeyUse};
 use parking_lot::Mutex;

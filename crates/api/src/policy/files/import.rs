@@ -13,7 +13,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_files::kind::served_as;
 use holdfast_files::{FileCopy, Upload};
-use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
+use holdfast_integrations::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::outbound::Download;
 use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 

@@ -7,7 +7,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
 use holdfast_config::center::{Appearance, FIELD_KINDS, FormField};
-use holdfast_outbound::outbound::push::vapid_key;
+use holdfast_integrations::push::vapid_key;
 use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa::openapi::{ObjectBuilder, Type};

@@ -10,7 +10,7 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, Upstream};
-use holdfast_outbound::outbound::http_client::{LazyClient, describe};
+use holdfast_integrations::http_client::{LazyClient, describe};
 use serde_json::Value;
 
 use crate::http::buffer;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::{Address, Context, InboundEvent, RawRequest, Response};
-use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
+use holdfast_integrations::channels::{Account, Channels, NoAccount};
 
 use crate::policy::ApiState;
 use crate::routes::staff::sessions::redact::remove_unsent_copies;

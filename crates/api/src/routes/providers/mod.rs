@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::routing::{get, post};
-use holdfast_outbound::outbound::channels::Channels;
+use holdfast_integrations::channels::Channels;
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::Rows;
 

@@ -5,7 +5,7 @@ use futures_util::future::join;
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::{Address, Forward, InboundEvent, Job, Outcome, Response};
-use holdfast_outbound::outbound::channels::has_our_correlation;
+use holdfast_integrations::channels::has_our_correlation;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::batch::{CONCURRENCY, Post, Thread, count};

@@ -11,7 +11,7 @@ use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
-use holdfast_outbound::outbound::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
+use holdfast_integrations::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
 use serde::Serialize;
 use utoipa::ToSchema;
 

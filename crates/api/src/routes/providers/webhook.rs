@@ -11,8 +11,8 @@ use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::REPEAT_AFTER;
 use holdfast_channel_adapters::{BodyError, RawRequest};
-use holdfast_outbound::outbound::channels::setup::PROBE_BODY;
-use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
+use holdfast_integrations::channels::setup::PROBE_BODY;
+use holdfast_integrations::channels::{Account, Channels, NoAccount};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 

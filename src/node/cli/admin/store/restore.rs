@@ -8,7 +8,7 @@ use holdfast_base::types::Time;
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_config_store::versions::stored_level;
 use holdfast_decision_log::{Backlog, Location, StoreLog, forget_receipts};
-use holdfast_outbound::outbound::knowledge::drop_lost_articles;
+use holdfast_integrations::knowledge::drop_lost_articles;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_shard::restore::Reconciler;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::Path;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_outbound::outbound::channels::setup::{self, TemplateTable, TestRequest, WebhookSetup};
-use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
+use holdfast_integrations::channels::setup::{self, TemplateTable, TestRequest, WebhookSetup};
+use holdfast_integrations::channels::{Account, Channels, NoAccount, is_test_phrase};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

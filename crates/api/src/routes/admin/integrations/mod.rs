@@ -5,12 +5,11 @@ mod channels;
 mod health;
 mod test;
 
+pub use health::publish;
 use holdfast_config::center::Center;
-use holdfast_outbound::outbound::health::{Kind, MAIL};
+use holdfast_integrations::health::{Kind, MAIL};
 
 use crate::resource::Routes;
-
-pub use health::publish;
 
 pub(super) fn routes() -> Routes {
     health::routes().merge(test::routes()).merge(channels::routes()).merge(actions::routes())

@@ -6,7 +6,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::push::web::Subscription;
 use holdfast_config_store::accounts::preferences::{NotificationSettings, PushDevice, QuietTimes};
 use holdfast_config_store::passwords::password_mark;
-use holdfast_outbound::outbound::push::staff::hosts;
+use holdfast_integrations::push::staff::hosts;
 use jiff::civil::Time;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};

@@ -10,9 +10,9 @@ use axum::response::{IntoResponse as _, Response};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
+use holdfast_integrations::health::Kind;
 use holdfast_knowledge::Article;
 use holdfast_knowledge::catalog::Catalog;
-use holdfast_outbound::outbound::health::Kind;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -5,7 +5,7 @@ mod assist;
 mod changes;
 
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_outbound::outbound::knowledge::Error;
+use holdfast_integrations::knowledge::Error;
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::{WriteError, WriteRejection};
 

@@ -7,7 +7,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email;
-use holdfast_outbound::outbound::ascii_address;
+use holdfast_integrations::ascii_address;
 
 use crate::policy::{Caller, Forwarded};
 

@@ -8,7 +8,7 @@ use holdfast_api_types::bodies;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, Passwords, SignIn};
-use holdfast_outbound::outbound::health::Kind;
+use holdfast_integrations::health::Kind;
 use serde::Serialize;
 use utoipa::ToSchema;
 

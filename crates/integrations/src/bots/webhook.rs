@@ -1,0 +1,122 @@
+//! Holdfast's own bot protocol: a signed POST per turn.
+
+use holdfast_api_types::bot_turn::BotTurn;
+use holdfast_api_types::content::{AnswerJson, ContentJson};
+use holdfast_api_types::time::Moment;
+use holdfast_base::types::Role;
+use holdfast_config::center::integrations::SigningSecrets;
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::ActionEnd;
+use holdfast_domain::session::outbound::{EndedAction, EntryKind, TranscriptEntry, Turn};
+use holdfast_shard_api::outbound::{Answer, Request};
+use serde_json::{Value, json};
+
+use super::{BotAdapter, entry_json};
+use crate::http::{self, Post, Response};
+use crate::{Context, Failure, signature};
+
+pub(super) struct Adapter<'a> {
+    pub(super) secrets: &'a SigningSecrets,
+    pub(super) turn: &'a Turn,
+}
+
+impl BotAdapter for Adapter<'_> {
+    async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
+        let post = Post::json(http::parse_url(&self.turn.bot.url)?, &body(context.request, self.turn));
+        signature::sign(context, post, self.secrets)
+    }
+
+    fn answer(&self, response: &Response) -> Result<Answer, Failure> {
+        match response.status {
+            202 => Ok(Answer::Later),
+            204 => Ok(Answer::Turn(Vec::new(), None)),
+            _ => parse(response.body()?),
+        }
+    }
+}
+
+/// Parses a response. In this protocol, one without acts is a deliberate silence.
+///
+/// # Errors
+/// The body is not a turn.
+pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
+    let turn: BotTurn = serde_json::from_slice(body).map_err(|error| Failure::invalid_json(&error))?;
+    let (acts, done) = turn.acts().map_err(|error| Failure::invalid_response(error.detail))?;
+    Ok(Answer::Turn(acts, done))
+}
+
+fn body(request: &Request, turn: &Turn) -> Value {
+    let (earlier, message) = match turn.transcript.split_last() {
+        Some((last, earlier)) if last.seq == turn.seq => (earlier, Some(last)),
+        _ => (turn.transcript.as_slice(), None),
+    };
+    let mut event = json!({ "seq": turn.seq.0, "type": "joined" });
+    if let Some(message) = message {
+        event = json!({
+            "seq": message.seq.0, "at": Moment(message.at), "by": message.party.map(|party| party.0),
+            "type": "message", "text": message.text,
+        });
+        match &message.kind {
+            EntryKind::Message(rich) => add_structure(&mut event, rich.as_deref()),
+            EntryKind::File { .. } => event["file"] = entry_json(message)["file"].take(),
+            EntryKind::Url => {}
+            EntryKind::Action(action) => event = result_event(message, action, earlier),
+        }
+    }
+    let kind = match message {
+        Some(entry) if entry.action().is_some() => "bot.action_result",
+        Some(_) => "bot.message",
+        None => "bot.invited",
+    };
+    let mut body = json!({
+        "type": kind,
+        "bot": turn.name,
+        "session": request.session.to_string(),
+        "party": turn.party.0,
+        "service": request.service,
+        "nick": turn.nick,
+        "waiting": turn.waiting,
+        "event": event,
+        "data": turn.data,
+        "transcript": earlier.iter().map(entry_json).collect::<Vec<_>>(),
+    });
+    if !turn.actions.is_empty() {
+        let offers = turn.actions.iter().map(|(name, action)| {
+            json!({
+                "name": name, "description": action.description, "effect": action.effect.name(),
+                "parameters": action.parameters.json(),
+            })
+        });
+        body["actions"] = offers.collect();
+    }
+    body
+}
+
+/// The message that cancels a proposal has no turn of its own, so the event has its text.
+fn result_event(entry: &TranscriptEntry, action: &EndedAction, earlier: &[TranscriptEntry]) -> Value {
+    let mut event = json!({ "seq": entry.seq.0, "at": Moment(entry.at), "type": "action", "action": action_json(action) });
+    if action.why == ActionEnd::OtherMessage
+        && let Some(message) = earlier.iter().rfind(|entry| entry.role == Role::Customer)
+    {
+        event["text"] = json!(message.text);
+    }
+    event
+}
+
+pub(super) fn action_json(action: &EndedAction) -> Value {
+    json!({
+        "name": action.name, "proposal": action.proposal.0,
+        "arguments": serde_json::from_str(&action.arguments).unwrap_or_else(|_| json!({})),
+        "outcome": action.outcome.name(), "why": action.why.name(),
+        "result": action.result, "is_cut": action.is_cut,
+    })
+}
+
+/// Adds `content` or `answer` to the JSON object of a message.
+pub(super) fn add_structure(message: &mut Value, rich: Option<&Rich>) {
+    match rich {
+        Some(Rich::Content(content)) => message["content"] = json!(ContentJson::from(content)),
+        Some(Rich::Answer(answer)) => message["answer"] = json!(AnswerJson::from(answer)),
+        Some(Rich::Attributes(_) | Rich::Template(_)) | None => {}
+    }
+}

@@ -1,0 +1,138 @@
+//! Collects the texts that a reply may quote, from the conversation that its token names.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Audience, Role, Seq, SessionId};
+use holdfast_channel_adapters::{Outgoing, PartBody, render};
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::event::{Actor, EventKind, Notice};
+use holdfast_domain::session::forward;
+use holdfast_mail::{Email, Thread};
+use holdfast_shard_api::{EventPage, RequestError};
+
+use super::capabilities;
+use crate::channels::outgoing::content;
+use crate::channels::{Channels, system};
+use crate::email::template::{Brand, forward_to_plain, to_plain};
+use crate::email::{channel, resume};
+
+/// Events before the answered email that are read.
+pub(super) const EARLIER_EVENTS: u64 = 300;
+/// A customer may well write a shorter message twice.
+const REPEATED_BYTES: usize = 60;
+
+impl Channels {
+    /// Folds or shows a quote by what the conversation holds. `None` after a panic.
+    pub(super) async fn compare_quote(
+        &self,
+        name: &str,
+        mailbox: &Mailbox,
+        mut email: Email,
+    ) -> Option<Email> {
+        let token = self.reply_key(name).latest(&email.tokens, None);
+        let body = email.body.as_mut().ok().filter(|body| body.has_quote());
+        let Some((token, body)) = token.zip(body) else { return Some(email) };
+        let session = SessionId(token.session);
+        let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);
+        let read = async {
+            let page = self.router.page(system(), session, Seq(from), PAGE_EVENTS).await?;
+            let brand = self.brand_of(session, (token.thread != Thread::Web).then_some(mailbox)).await?;
+            Ok::<_, RequestError>((page, brand, self.history(session, Seq(token.seq.into()), &[]).await?))
+        };
+        let (page, brand, history) = match read.await {
+            Ok(read) => read,
+            Err(RequestError::Rejected(_)) => return Some(email),
+            Err(_) => {
+                body.unfold();
+                return Some(email);
+            }
+        };
+        let mailbox = mailbox.clone();
+        let compare = move || {
+            let mut known = brand.as_ref().map(Brand::known_opening).unwrap_or_default();
+            known.extend(known_texts(&page, &mailbox));
+            known.extend(brand.iter().flat_map(|brand| brand.known_ending(&history)));
+            // A rating's signature follows its links.
+            known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
+            if let Ok(body) = &mut email.body {
+                body.compare_quote(&known, &email.headers);
+            }
+            email
+        };
+        self.blocking(compare).await
+    }
+
+    /// The template of a conversation's emails from this mailbox, or else of its resume emails.
+    async fn brand_of(
+        &self,
+        session: SessionId,
+        mailbox: Option<&Mailbox>,
+    ) -> Result<Option<Brand>, RequestError> {
+        let summary = self.router.summary(system(), session).await?;
+        let center = self.router.center();
+        let language = summary.data.get("customer.language").or_else(|| summary.head.contact.get("language"));
+        let language = language.map_or("", String::as_str);
+        Ok(center.services.get(&summary.head.service).map(|service| match mailbox {
+            Some(mailbox) => channel::brand(&center, service, mailbox, language),
+            None => resume::brand(&center, service, language),
+        }))
+    }
+}
+
+/// The public messages, each with what an email may put before and after it.
+fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
+    let mut parties: BTreeMap<_, _> =
+        page.voices.iter().map(|it| (it.party, (it.role, it.nick.as_str()))).collect();
+    let (mut known, mut personal) = (Vec::new(), None);
+    for event in &page.events {
+        if let EventKind::Joined(party) = &event.what {
+            parties.insert(party.id, (party.role, party.nick.as_str()));
+        }
+        personal = event.what.envelope().map(|it| it.signature.clone()).or(personal);
+        let author = if let Actor::Party(party) = &event.by { parties.get(party).copied() } else { None };
+        let (role, nick) = author.unwrap_or((Role::Flow, ""));
+        let texts = if event.audience == Audience::All { renderings(&event.what) } else { Vec::new() };
+        if role == Role::Customer {
+            known.extend(texts.into_iter().filter(|text| text.len() >= REPEATED_BYTES));
+        } else if !texts.is_empty() {
+            known.push(nick.to_owned());
+            known.extend(texts);
+            known.push(nick.to_owned());
+            let signatures = personal.clone().into_iter().chain(mailbox.signature_for(nick));
+            known.extend(signatures.map(|it| to_plain(&it, "")));
+        }
+    }
+    known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
+    known
+}
+
+/// The forms that an event has in the different kinds of email.
+fn renderings(what: &EventKind) -> Vec<String> {
+    if let EventKind::Message { text, rich, .. } = what {
+        let plain = to_plain(text, "");
+        let mut all = vec![text.clone(), plain.clone(), to_plain(text, "image: ")];
+        let (own, quoted) = forward::split(text);
+        if !quoted.is_empty() {
+            let marked = forward_to_plain(quoted);
+            let in_html = marked.replace("\n> ", "\n");
+            all.extend([marked, in_html].map(|quoted| to_plain(own, "") + &quoted));
+        }
+        if let Some(Rich::Content(shown)) = rich.as_deref() {
+            let outgoing = Outgoing { text: plain, content: Some(content(shown)), ..Outgoing::default() };
+            let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };
+            all.extend(
+                render::split(&outgoing, &capabilities()).into_iter().filter_map(|it| text_of(it.body)),
+            );
+            all.extend(channel::rating_sentence(text, rich.as_deref()));
+        }
+        all
+    } else if let EventKind::Notice(Notice::File { name, .. }) = what {
+        vec![format!("📎 {name}")]
+    } else if let EventKind::Notice(Notice::Url(url)) = what {
+        vec![url.clone()]
+    } else {
+        Vec::new()
+    }
+}

@@ -1,0 +1,48 @@
+//! Returns to the inbox the emails that a restored backup lacks. One that it has is then a duplicate, and erasure
+//! has deleted its emails from the mailbox.
+
+use holdfast_base::types::Time;
+use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_config::center::messaging::Mailbox;
+
+use super::imap::Connection;
+use super::reader::{BATCH, DAY, since};
+use super::tries::Tries;
+use crate::channels::Channels;
+
+/// Milliseconds after which a restore no longer matters, even if no email has been read since.
+const RESTORED_WITHIN: u64 = 14 * DAY;
+/// How long an email may have waited in the inbox when the backup was taken.
+const BACKLOG: u64 = DAY;
+
+impl Channels {
+    /// Does nothing once an email has been read after the restore, so it needs no record of its own.
+    pub(super) async fn return_lost_emails(
+        &self,
+        imap: &mut Connection,
+        channel: &str,
+        mailbox: &Mailbox,
+    ) -> Result<(), Reason> {
+        let status = self.router.journals().status().get();
+        let recent = status.lost.last().filter(|lost| self.runtime.now() < lost.to.plus(RESTORED_WITHIN));
+        let Some(lost) = recent else { return Ok(()) };
+        let unavailable = || Reason::new(ErrorClass::Transient, "The store is unavailable. Try again.");
+        let read_at = Tries::load(self, channel).await.ok_or_else(unavailable)?.latest();
+        if read_at > Some(lost.to) {
+            return Ok(());
+        }
+        // The period is empty if the restore did not know when the backup began.
+        let backed_up = read_at.into_iter().chain((lost.from < lost.to).then_some(lost.from)).min();
+        let from = Time(backed_up.map_or(0, |at| at.0.saturating_sub(BACKLOG))).max(mailbox.starts_at());
+        imap.select(&mailbox.processed_folder).await?;
+        for batch in imap.search(&since(from)).await?.chunks(BATCH) {
+            let listed = imap.list(batch).await?;
+            let is_lost = |uid: &u32| !listed.iter().any(|it| it.uid == *uid && it.arrived < from);
+            let uids: Vec<u32> = batch.iter().copied().filter(is_lost).collect();
+            if !uids.is_empty() {
+                imap.move_to(&uids, &mailbox.folder).await?;
+            }
+        }
+        Ok(())
+    }
+}

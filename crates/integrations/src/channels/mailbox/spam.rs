@@ -1,0 +1,88 @@
+//! Lists the junk folder, and returns an email from there or from the review folder to the inbox. The id of
+//! such an email is `FOLDER-UIDVALIDITY-UID`.
+
+use holdfast_channel_adapters::Reason;
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_mail::{Email, HEADER_BYTES};
+
+use super::imap::{Connection, timed_out};
+use super::reader::since;
+use super::receive::{Arrival, Intake};
+use super::review::{TIMEOUT, Unread, page, store_failure};
+use crate::channels::Channels;
+
+pub(super) const REVIEW: &str = "review";
+/// Also the reason of the folder's entries.
+const JUNK: &str = "junk";
+/// Enough for the headers that the list shows.
+const LISTED_BYTES: usize = 32 << 10;
+
+impl Channels {
+    /// One page, as [`page`]. It omits email from before `since`, which would not be read after a release.
+    pub(super) async fn junk_emails(
+        &self,
+        imap: &mut Connection,
+        mailbox: &Mailbox,
+        before: Option<u32>,
+    ) -> Result<(Vec<Unread>, u32), Reason> {
+        let mut emails = Vec::new();
+        let Some(folder) = imap.junk_folder().await? else { return Ok((emails, 0)) };
+        let validity = imap.select(&folder).await?;
+        let (uids, next) = page(imap.search(&since(mailbox.starts_at())).await?, before);
+        let mut listing = imap.list(&uids).await?;
+        listing.retain(|listed| listed.arrived >= mailbox.starts_at());
+        while let Some(listed) = listing.pop() {
+            let unread = Unread {
+                reason: JUNK,
+                folder: folder.clone(),
+                arrived: Some(listed.arrived),
+                id: Some(format!("{JUNK}-{validity}-{}", listed.uid)),
+                ..Unread::default()
+            };
+            let raw = imap.try_fetch(listed.uid, 0..LISTED_BYTES).await?.unwrap_or_default();
+            emails.push(match self.blocking(move || Email::read(&raw, usize::MAX)).await {
+                Some(email) => self.with_headers(unread, "", email, Intake::default()).await?,
+                None => unread,
+            });
+        }
+        Ok((emails, next))
+    }
+
+    /// Clears the spam mark of a listed email's sender, and then moves it to the inbox. False if it is not there.
+    pub async fn release_email(&self, channel: &str, mailbox: &Mailbox, id: &str) -> Result<bool, Reason> {
+        let Some((kind, validity, uid)) = parse(id) else { return Ok(false) };
+        let release = async {
+            let mut imap = Connection::open(self.shared()?, mailbox).await?;
+            imap.create_folders(mailbox).await?;
+            let folder =
+                if kind == JUNK { imap.junk_folder().await? } else { Some(mailbox.review_folder.clone()) };
+            let Some(folder) = folder else { return Ok(false) };
+            if imap.select(&folder).await? != validity
+                || !imap.search(&format!("UID {uid}")).await?.contains(&uid)
+            {
+                return Ok(false);
+            }
+            let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(false) };
+            if self.is_set_aside(channel, listed).await? {
+                return Ok(false);
+            }
+            let Some(raw) = imap.fetch(uid, 0..2 * HEADER_BYTES).await? else { return Ok(false) };
+            let email = self.blocking(move || Email::read(&raw, listed.size)).await;
+            let (center, secret) = (self.router.center(), self.router.secret());
+            let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
+            let event = email.and_then(|mut email| arrival.intake(&mut email).event);
+            if let Some(sender) = event.and_then(|mut event| event.addresses.pop()) {
+                self.router.clear_spam_mark(channel, &sender).await.map_err(store_failure)?;
+            }
+            imap.move_to(&[uid], &mailbox.folder).await?;
+            Ok::<_, Reason>(true)
+        };
+        self.timeout(TIMEOUT, Box::pin(release)).await.ok_or_else(timed_out)?
+    }
+}
+
+fn parse(id: &str) -> Option<(&str, u32, u32)> {
+    let (kind, numbers) = id.split_once('-').filter(|(kind, _)| [JUNK, REVIEW].contains(kind))?;
+    let (validity, uid) = numbers.split_once('-')?;
+    Some((kind, validity.parse().ok()?, uid.parse::<u32>().ok().filter(|uid| *uid > 0)?))
+}

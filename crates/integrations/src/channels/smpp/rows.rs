@@ -1,0 +1,139 @@
+//! One channel's rows of `sms_parts`. Partition keys and hashes are part of the storage format.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_channel_adapters::{InboundEvent, Time};
+use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
+use holdfast_store::contacts::Hasher;
+use holdfast_store::rows::{Batch, Mutation, Slice, Table};
+
+use super::cipher::part_cipher;
+use crate::channels::{Account, Channels};
+
+const TABLE: Table = Table::SmsParts;
+/// The partition and the key of the scan's cursor.
+const CURSOR: &[u8] = holdfast_encryption::rows::SMS_CURSOR;
+/// Rows are written once, so their timestamps are constant. That of the cursor is its hour.
+const WRITTEN: i64 = 1;
+const DELETED: i64 = 2;
+/// After a prefix, it is greater than the rest of any key.
+const KEY_END: [u8; 64] = [0xFF; 64];
+
+pub(super) struct ChannelRows<'a> {
+    channels: &'a Channels,
+    account: Arc<Account>,
+    hasher: Hasher,
+}
+
+impl<'a> ChannelRows<'a> {
+    pub(super) fn new(channels: &'a Channels, account: Arc<Account>) -> Self {
+        Self { channels, account, hasher: Hasher::new(&channels.router.secret()) }
+    }
+
+    fn partition(&self, suffix: &[u8]) -> Bytes {
+        [self.account.name.as_bytes(), &[0], suffix].concat().into()
+    }
+
+    fn hour(&self, hour: u64) -> Bytes {
+        self.partition(&hour.to_be_bytes())
+    }
+
+    /// The hour is inverted: at equal timestamps the larger value wins, and so the earlier hour.
+    fn put_cursor(&self, hour: u64, timestamp: i64) -> Mutation {
+        let partition = self.partition(CURSOR);
+        let value = Bytes::copy_from_slice(&(!hour).to_be_bytes());
+        Mutation::Put { table: TABLE, partition, clustering: Bytes::from_static(CURSOR), value, timestamp }
+    }
+
+    fn mutation(&self, change: Change) -> Mutation {
+        match change {
+            Change::Put { hour, key, value } => Mutation::Put {
+                table: TABLE,
+                partition: self.hour(hour),
+                clustering: key.into(),
+                value: value.into(),
+                timestamp: WRITTEN,
+            },
+            Change::Delete { hour, key } => Mutation::Delete {
+                table: TABLE,
+                partition: self.hour(hour),
+                clustering: key.into(),
+                timestamp: DELETED,
+            },
+            Change::DeleteHour(hour) => {
+                Mutation::DeletePartition { table: TABLE, partition: self.hour(hour) }
+            }
+            Change::Advance(hour) => self.put_cursor(hour, i64::try_from(hour).unwrap_or(i64::MAX)),
+        }
+    }
+
+    async fn read_prefix(&self, partition: Bytes, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {
+        let mut slice = Slice {
+            table: TABLE,
+            partition,
+            from: Bytes::copy_from_slice(prefix),
+            to: Some([prefix, &KEY_END].concat().into()),
+            limit: limits::STORE_PAGE_ROWS,
+            bytes: limits::STORE_PAGE_BYTES,
+            reverse: false,
+        };
+        let mut rows: Vec<StoredRow> = Vec::new();
+        loop {
+            let page = self.channels.binds.rows.read(slice.clone()).await.map_err(|_| Unavailable)?;
+            rows.extend(page.rows.into_iter().map(|row| (row.clustering.into(), row.value.into())));
+            match rows.last().filter(|_| page.more) {
+                Some((last, _)) => slice.from = [&last[..], &[0]].concat().into(),
+                None => return Ok(rows),
+            }
+        }
+    }
+}
+
+impl Host for ChannelRows<'_> {
+    fn now(&self) -> Time {
+        Time(self.channels.runtime.now().0)
+    }
+
+    fn random(&self) -> u64 {
+        self.channels.runtime.random() as u64
+    }
+
+    fn hash(&self, parts: &[&[u8]]) -> u128 {
+        self.hasher.hash("sms part", parts)
+    }
+
+    fn encrypt(&self, key: &[u8], value: Vec<u8>) -> Result<Vec<u8>, Unavailable> {
+        Ok(part_cipher(&self.hasher, &self.account.name, key).encrypt(&value))
+    }
+
+    fn decrypt(&self, key: &[u8], value: Vec<u8>) -> Option<Vec<u8>> {
+        part_cipher(&self.hasher, &self.account.name, key).decrypt(&value)
+    }
+
+    async fn read(&self, hour: u64, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {
+        self.read_prefix(self.hour(hour), prefix).await
+    }
+
+    async fn cursor(&self) -> Result<Option<u64>, Unavailable> {
+        let Some((_, value)) = self.read_prefix(self.partition(CURSOR), CURSOR).await?.pop() else {
+            return Ok(None);
+        };
+        Ok(Some(!u64::from_be_bytes(value.try_into().map_err(|_| Unavailable)?)))
+    }
+
+    async fn write(&self, changes: Vec<Change>) -> Result<(), Unavailable> {
+        let written = changes.iter().filter_map(|change| match change {
+            Change::Put { hour, .. } => Some(*hour),
+            Change::Delete { .. } | Change::DeleteHour(_) | Change::Advance(_) => None,
+        });
+        let first_cursor = written.min().map(|hour| self.put_cursor(hour, WRITTEN));
+        let mutations = changes.into_iter().map(|change| self.mutation(change)).chain(first_cursor).collect();
+        self.channels.binds.rows.write(Batch { mutations }).await.map_err(|_| Unavailable)
+    }
+
+    async fn submit(&self, event: InboundEvent) -> Result<(), Unavailable> {
+        self.channels.receive(&self.account, event).await.map(drop).map_err(|_| Unavailable)
+    }
+}

@@ -1,0 +1,282 @@
+//! One attempt to send a resume email: the unread messages, a link to the conversation and an unsubscribe link.
+//! The links need a configured public URL, because a customer could forge the host of a request.
+
+use holdfast_base::types::{Role, Seq, Time};
+use holdfast_config::center::flow::steps::StepAction;
+use holdfast_config::center::flow::survey;
+use holdfast_config::center::{Center, Service, ServiceText, messaging};
+use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, StepState};
+use holdfast_domain::session::outbound::{Email, EntryKind, TranscriptEntry};
+use holdfast_mail::Thread;
+use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
+use lettre::message::header::{HeaderName, HeaderValue};
+use lettre::message::{Mailbox, Message};
+
+use super::server::Server;
+use super::template::{self, Body, Brand};
+use super::{ATTEMPT_MAX, ascii_address, channel, message};
+use crate::channels::Channels;
+use crate::link::Link;
+use crate::push::{page_path, resume_path, unread};
+use crate::{Failure, Shared, transcript};
+
+/// How long an unsubscribe link works, in milliseconds.
+const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
+
+/// The absolute URLs in an email.
+struct Links {
+    resume: String,
+    unsubscribe_page: String,
+    one_click: String,
+}
+
+pub(crate) async fn send(
+    shared: &Shared,
+    attempt: &Attempt,
+    notification: &Notification,
+) -> Outcome {
+    let center = &attempt.center;
+    let service = center.services.get(&attempt.service);
+    let Some((service, mail)) = service.and_then(|service| Some((service, center.web_mail(service)?))) else {
+        return Outcome::failed(DeliveryReason::Unconfigured);
+    };
+    if center.lacks_resume_links(service) {
+        return Outcome::failed(DeliveryReason::Unconfigured);
+    }
+    let transcript = entries(center, service, notification);
+    let (Some(first), Some(last)) = (transcript.first(), transcript.last()) else {
+        return Outcome::Skipped(DeliveryReason::Cancelled);
+    };
+    let Some(channels) = shared.channels.get().await else {
+        return Outcome::retry(DeliveryReason::Unavailable);
+    };
+    let (reply_to, token) = reply_path(&channels, center, service, notification, last.at).unzip();
+    let id = token.unwrap_or_else(|| {
+        shared.unique_id(&format!("{}.{}-{}", attempt.session, first.seq, last.seq), last.at)
+    });
+    let (first_seq, language) = (first.seq, notification.conversation.language());
+    let email = Email {
+        by: mail.clone(),
+        to: notification.target.address.clone(),
+        subject: subject(center, service, language),
+        text: String::new(),
+        transcript,
+    };
+    let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
+    let mut body = Body::new(brand(center, service, language));
+    push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
+    links.iter().for_each(|links| body.push_resume_link(&links.resume));
+    // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
+    if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
+        let Ok(history) = channels.history(attempt.session, first_seq, &[]).await else {
+            return Outcome::retry(DeliveryReason::Unavailable);
+        };
+        body.push_quote(&history);
+    }
+    links.iter().for_each(|links| body.push_unsubscribe_link(&links.unsubscribe_page));
+    match deliver(shared, &email, reply_to, &id, links.as_ref(), body).await {
+        Ok(()) => Outcome::Sent(Sent::default()),
+        Err(failure) => outcome(&failure),
+    }
+}
+
+/// The template of a service's resume emails.
+pub(crate) fn brand(center: &Center, service: &Service, language: &str) -> Brand {
+    let name = service.title.clone().or_else(|| super::sender(center.web_mail(service)?).ok()?.name);
+    Brand::new(center, service, language, name)
+}
+
+/// A reply names the business. The customer's own words could be spam for an address that is not theirs.
+fn subject(center: &Center, service: &Service, language: &str) -> String {
+    let is_reply = !service.is_customized(ServiceText::ResumeSubject);
+    let company = brand(center, service, language).name;
+    if is_reply && !company.is_empty() {
+        template::subject(&company, language)
+    } else {
+        service.localized(ServiceText::ResumeSubject, language).to_owned()
+    }
+}
+
+/// Adds the messages as a person would write them, each agent's followed by their name.
+fn push_entries(
+    body: &mut Body,
+    (shared, center, mailbox): (&Shared, &Center, Option<&messaging::Mailbox>),
+    notification: &Notification,
+    entries: &[TranscriptEntry],
+) {
+    let conversation = &notification.conversation;
+    for run in entries.chunk_by(|one, next| one.party == next.party) {
+        for entry in run {
+            body.push_markdown(&entry_text(entry));
+            if conversation.asks_rating_in(&[entry.seq]) {
+                let rater =
+                    (unread::customer(notification), notification.target.recipient(conversation.id()));
+                let url = template::rating_url(shared, (center, &notification.secret), conversation, rater);
+                // A reply cannot rate a web conversation.
+                url.iter().for_each(|url| body.push_scores(Some(url.as_str())));
+            }
+        }
+        let Some(author) = run.first().filter(|it| it.role != Role::Flow && !it.nick.is_empty()) else {
+            continue;
+        };
+        let first = notification.events.iter().find(|event| event.seq == author.seq);
+        let personal = first.and_then(|event| Some(event.what.envelope()?.signature.clone()));
+        let shared_signature =
+            || mailbox.filter(|_| author.role != Role::Customer)?.signature_for(&author.nick);
+        let signature = personal.or_else(shared_signature).unwrap_or_default();
+        let name = if signature.contains(&author.nick) { "" } else { author.nick.as_str() };
+        body.push_markdown(format!("{name}\n{signature}").trim());
+    }
+}
+
+fn entry_text(entry: &TranscriptEntry) -> String {
+    let rich = if let EntryKind::Message(rich) = &entry.kind { rich.as_deref() } else { None };
+    channel::rating_sentence(&entry.text, rich).unwrap_or_else(|| transcript::plain_text(entry))
+}
+
+/// The mailbox that receives a reply, and the token with which that continues the conversation.
+fn reply_path<'a>(
+    channels: &Channels,
+    center: &'a Center,
+    service: &Service,
+    notification: &Notification,
+    written: Time,
+) -> Option<(&'a messaging::Mailbox, String)> {
+    let name = center.web_mailbox(service)?;
+    let configured = center.configured_channel(name)?;
+    let conversation = &notification.conversation;
+    let mailbox = configured.mailbox()?;
+    // A late reply quotes this email, so it must not reach another unit.
+    let is_other_unit = center.services.get(&configured.service)?.unit != service.unit;
+    let own = is_other_unit.then(|| conversation.service());
+    let mut token = channel::token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
+    let recipient = ascii_address(&notification.target.address);
+    let key = channels.reply_key(name);
+    // All resume emails have the same subject, but late replies to different chats are different requests.
+    token.topic = Some(key.topic(&conversation.id().to_string()));
+    Some((mailbox, key.sign(&token, &recipient)))
+}
+
+/// The messages of the next email; empty if none is needed.
+fn entries(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
+    let mut entries = unread::entries(notification);
+    entries.retain(|entry| entry.role != Role::Flow || !is_chat_text(center, service, notification, entry));
+    let emailed = notification.conversation.last_emailed();
+    // The survey is answered through a link, which the email with the reply already has.
+    let is_survey =
+        |entry: &TranscriptEntry| entry.role == Role::Flow && is_in_survey(notification, entry.seq);
+    // The template adds rating links to an email that is sent anyway.
+    let has_rating_links = entries.iter().any(|entry| entry.seq > emailed && !is_survey(entry));
+    if center.public_url().is_none() || !has_rating_links && entries.iter().any(|entry| entry.seq <= emailed)
+    {
+        entries.retain(|entry| !is_survey(entry));
+    }
+    if !center.is_resume_only(service) || entries.iter().all(|entry| entry.seq <= emailed) {
+        entries.retain(|entry| entry.seq > emailed);
+    }
+    entries
+}
+
+/// Whether a flow's message makes sense only in a live chat: the idle alert, and the texts
+/// about agents, the queue and the form.
+fn is_chat_text(
+    center: &Center,
+    service: &Service,
+    notification: &Notification,
+    entry: &TranscriptEntry,
+) -> bool {
+    use ServiceText::{Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable};
+    let is_alert = |event: &Event| event.at == entry.at && matches!(event.what, EventKind::IdleAlert { .. });
+    let language = notification.conversation.language();
+    let texts = [Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable];
+    let steps = center.flow_of(service).into_iter().flat_map(|(_, flow)| &flow.steps);
+    let announcements = steps.filter_map(|step| match &step.verb {
+        StepAction::Queue(line) => Some(line.announce.text([language])),
+        _ => None,
+    });
+    let mut sources = texts.into_iter().map(|which| service.localized(which, language)).chain(announcements);
+    notification.events.iter().any(|event| is_alert(event))
+        || sources.any(|source| starts_like(&entry.text, source))
+}
+
+/// Whether a text starts with a template, whose placeholders may stand for anything.
+fn starts_like(text: &str, source: &str) -> bool {
+    let mut pieces = source.trim().split("{{").map(|piece| piece.rsplit("}}").next().unwrap_or_default());
+    let rest = pieces.next().and_then(|first| text.trim_start().strip_prefix(first));
+    let rest = rest.and_then(|rest| pieces.try_fold(rest, |rest, piece| Some(rest.split_once(piece)?.1)));
+    rest.is_some_and(|rest| rest.len() < text.trim_start().len())
+}
+
+/// Whether a question of the built-in survey is open at this event.
+fn is_in_survey(notification: &Notification, seq: Seq) -> bool {
+    let mut earlier = notification.events.iter().rev().filter(|event| event.seq < seq);
+    let is_open = earlier.find_map(|event| match &event.what {
+        EventKind::Step { step, state } => {
+            Some(survey::text(step).is_some() && !matches!(state, StepState::Done(_)))
+        }
+        _ => None,
+    });
+    is_open == Some(true)
+}
+
+impl Links {
+    fn new(shared: &Shared, base: &str, attempt: &Attempt, notification: &Notification) -> Self {
+        let session = attempt.session;
+        let party = unread::customer(notification);
+        let link = match notification.target.recipient(attempt.session) {
+            Some(address) => Link::UnsubscribeAddress(session, party, address),
+            None => Link::Unsubscribe(session, party),
+        };
+        let token = (shared.sign)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK));
+        Self {
+            resume: format!("{base}/{}", resume_path(shared, attempt, notification)),
+            unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(&notification.conversation)),
+            one_click: format!("{base}/v1/sessions/{}/unsubscribe?token={token}", attempt.session),
+        }
+    }
+}
+
+/// The end of the email, with the links to resume and to unsubscribe.
+async fn deliver(
+    shared: &Shared,
+    email: &Email,
+    reply_to: Option<&messaging::Mailbox>,
+    id: &str,
+    links: Option<&Links>,
+    body: Body,
+) -> Result<(), Failure> {
+    let from: Mailbox = super::sender(&email.by)?;
+    let own = reply_to.filter(|mailbox| mailbox.mail == email.by);
+    let server = own.map_or_else(|| Server::new(&email.by, &from.email), channel::server)?;
+    let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
+    let mut headers = message::addressed(id, from.clone(), &email.to, &email.subject)?
+        .raw_header(message::automatic("auto-generated"));
+    if let Some(mailbox) = reply_to {
+        headers = headers
+            .reply_to(message::with_ascii_domain(super::sender(&mailbox.mail)?))
+            .references(message::reference(id, &from));
+    }
+    if let Some(Links { one_click, .. }) = links {
+        headers = headers
+            .raw_header(header("List-Unsubscribe", &format!("<{one_click}>")))
+            .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
+    }
+    let built = headers.multipart(body.alternatives());
+    let message: Message =
+        built.map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
+    let sending = super::attempt(shared, &server, Some(&message));
+    shared.timeout(ATTEMPT_MAX, sending).await.unwrap_or(Err(Failure::NoResponse))
+}
+
+fn outcome(failure: &Failure) -> Outcome {
+    let cause = |reason| Cause { reason, code: failure.status().map(|status| status.to_string()) };
+    let retry = |reason| Outcome::Retry { cause: cause(reason), after: failure.retry_after() };
+    match failure {
+        _ if failure.is_transient() => retry(DeliveryReason::Unavailable),
+        Failure::Smtp { stage: super::smtp::AUTH, .. } | Failure::Token(_) => {
+            retry(DeliveryReason::Credentials)
+        }
+        _ if super::smtp::is_bounce(failure) => Outcome::Failed(cause(DeliveryReason::Unreachable)),
+        _ => Outcome::Failed(cause(DeliveryReason::Rejected)),
+    }
+}

@@ -1,0 +1,242 @@
+//! The one template of all emails to customers, as text and as HTML: replies, automatic messages, answers to
+//! web customers, and ratings. A reply to it may quote all of it without marks, so [`Brand::known_opening`] and
+//! [`Brand::known_ending`] must list whatever it adds to the messages.
+
+mod brand;
+mod forward;
+mod layout;
+mod words;
+
+use holdfast_base::types::{PartyId, Time};
+use holdfast_channel_adapters::Markup;
+use holdfast_channel_adapters::render::{html, markdown};
+use holdfast_config::center::Center;
+use holdfast_domain::session::Session;
+use holdfast_domain::session::forward::split;
+use jiff::Timestamp;
+use lettre::message::{MultiPart, SinglePart};
+
+pub(in crate::outbound) use self::brand::Brand;
+use self::brand::{LOGO_ID, MUTED};
+pub(in crate::outbound) use self::forward::{forward_to_html, forward_to_plain};
+pub(in crate::outbound) use self::layout::width_attribute;
+use self::layout::{by_direction, direction};
+pub(in crate::outbound) use self::words::subject;
+use crate::Shared;
+use crate::link::Link;
+use crate::push::page_path;
+
+/// The messages that an email quotes, and the bytes of each. Together they stay within 8 KiB.
+const QUOTED: (usize, usize) = (3, 2_600);
+const QUOTE: &str = "margin:4px 0;padding:0 12px;border:0;border-left:2px solid #d1d5db";
+/// How long a rating link works, in milliseconds.
+const RATING_LINK: u64 = 7 * 24 * 3_600_000;
+/// Stands for any URL in a known text.
+const ANY_URL: &str = "https://link";
+
+/// The content of an email.
+#[derive(Clone, Default)]
+pub(crate) struct Body {
+    /// The paragraphs of the text.
+    pub plain: Vec<String>,
+    /// Those of the HTML.
+    pub html: Vec<String>,
+    /// The pictures that the HTML shows.
+    pub inline: Vec<SinglePart>,
+    brand: Brand,
+}
+
+/// An earlier public message.
+pub(crate) struct Quoted {
+    pub author: String,
+    pub at: Time,
+    pub text: String,
+    /// A customer's text is not Markdown.
+    pub by_customer: bool,
+    /// Neither is what a forward quotes.
+    pub in_forward: bool,
+}
+
+impl Body {
+    pub(crate) fn new(brand: Brand) -> Self {
+        Self { brand, ..Self::default() }
+    }
+
+    pub(crate) fn push_plain(&mut self, text: String) {
+        self.html.push(html::from_plain(&text));
+        self.plain.push(text);
+    }
+
+    pub(crate) fn push_markdown(&mut self, text: &str) {
+        if !text.trim().is_empty() {
+            self.html.extend(to_html(text));
+            self.plain.push(to_plain(text, ""));
+        }
+    }
+
+    pub(crate) fn push_button(&mut self, label: &str, url: &str) {
+        self.push_html_button(label, url);
+        self.plain.push(format!("{label}:\n{url}"));
+    }
+
+    /// For a link that the text already has.
+    pub(crate) fn push_html_button(&mut self, label: &str, url: &str) {
+        self.html.push(self.brand.buttons(&[(label.to_owned(), url.to_owned())]));
+    }
+
+    /// The question for a rating, where the survey's own message does not ask it.
+    pub(crate) fn push_rating_question(&mut self) {
+        let question = self.brand.rating_question.clone();
+        let rule = "padding-top:20px;border-top:1px solid #d1d5db";
+        self.html.push(format!(r#"<div style="{rule}">{}</div>"#, html::from_markdown(&question)));
+        self.plain.push(to_plain(&question, ""));
+    }
+
+    /// A link for each score, or else how to rate in a reply.
+    pub(crate) fn push_scores(&mut self, url: Option<&str>) {
+        let brand = &self.brand;
+        if let Some(url) = url {
+            // Otherwise the page is headed with the service's title, which may be an internal one.
+            let title: String = form_urlencoded::byte_serialize(brand.name.as_bytes()).collect();
+            let url = url.replacen('#', &format!("&title={title}#"), 1);
+            let links: Vec<_> = (1..=5).map(|it| (it.to_string(), format!("{url}&score={it}"))).collect();
+            let lines: Vec<_> = links.iter().map(|(score, url)| format!("{score}: {url}")).collect();
+            self.html.push(brand.buttons(&links));
+            self.plain.push(lines.join("\n"));
+        } else {
+            let hint = words::reply_with_number(&brand.language);
+            self.push_plain(hint.to_owned());
+        }
+    }
+
+    pub(crate) fn push_resume_link(&mut self, url: &str) {
+        let label = self.brand.resume_label.clone();
+        self.push_button(&label, url);
+    }
+
+    pub(crate) fn push_unsubscribe_link(&mut self, url: &str) {
+        let label = &self.brand.unsubscribe_label;
+        let link = format!(
+            r#"<a href="{}" style="{MUTED};text-decoration:underline">{}</a>"#,
+            html::escape(url),
+            html::escape(label)
+        );
+        self.html.push(link);
+        self.plain.push(format!("{label}:\n{url}"));
+    }
+
+    /// Quotes the first messages of a history that starts with the newest.
+    pub(crate) fn push_quote(&mut self, history: &[Quoted]) {
+        for (heading, text) in history.iter().take(QUOTED.0).map(Quoted::render) {
+            self.html.push(format!(
+                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="{}" style="{QUOTE};{MUTED}">{}</blockquote></div>"#,
+                html::escape(&heading),
+                direction(&html::escape(&text)),
+                html::from_plain(&text),
+            ));
+            self.plain.push(marked(&heading, &text));
+        }
+    }
+
+    /// The text and the HTML with its pictures.
+    pub(crate) fn alternatives(&self) -> MultiPart {
+        let (html, logo) = self.brand.document(&self.html);
+        let text = MultiPart::alternative().singlepart(SinglePart::plain(self.plain.join("\n\n")));
+        if logo.is_none() && self.inline.is_empty() {
+            return text.singlepart(SinglePart::html(html));
+        }
+        let page = MultiPart::related().singlepart(SinglePart::html(html));
+        text.multipart(logo.into_iter().chain(self.inline.iter().cloned()).fold(page, MultiPart::singlepart))
+    }
+}
+
+impl Quoted {
+    /// The heading has no words, so it fits every language.
+    fn render(&self) -> (String, String) {
+        let at = Timestamp::from_millisecond(self.at.0.cast_signed()).unwrap_or_default();
+        // The default nickname is English.
+        let author = if self.author == "Customer" { "" } else { self.author.as_str() };
+        let heading = format!("{author}, {}:", at.strftime("%Y-%m-%d %H:%M UTC"));
+        let (own, quoted) = if self.in_forward { split(&self.text) } else { (self.text.as_str(), "") };
+        let mut text =
+            if self.by_customer { self.text.clone() } else { to_plain(own, "") + &forward_to_plain(quoted) };
+        holdfast_mail::credentials::remove(&mut text);
+        if text.len() > QUOTED.1 {
+            text.truncate(text.floor_char_boundary(QUOTED.1));
+            text.push('…');
+        }
+        (heading.trim_start_matches([',', ' ']).to_owned(), text.trim().to_owned())
+    }
+}
+
+fn marked(heading: &str, text: &str) -> String {
+    format!("{heading}\n> {}", text.replace('\n', "\n> "))
+}
+
+impl Brand {
+    /// How mail programs write the heading as text.
+    pub(crate) fn known_opening(&self) -> Vec<String> {
+        vec![format!("[image: {}]", self.name), self.name.clone(), format!("[cid:{LOGO_ID}]")]
+    }
+
+    /// What may follow the signature, in its order. The scores are one text, so that a typed score is new.
+    pub(crate) fn known_ending(&self, history: &[Quoted]) -> Vec<String> {
+        let scores = |url: &str| (1..=5).map(|it| format!("{it}: {url}")).collect::<Vec<_>>().join("\n");
+        let hint = words::reply_with_number(&self.language).to_owned();
+        let mut known = vec![to_plain(&self.rating_question, ""), scores(ANY_URL), scores(""), hint];
+        known.extend([self.resume_label.clone(), ANY_URL.to_owned()]);
+        for (heading, text) in history.iter().take(QUOTED.0 * 2).map(Quoted::render) {
+            known.extend([marked(&heading, &text), format!("{heading}\n{text}")]);
+        }
+        known.extend([self.unsubscribe_label.clone(), ANY_URL.to_owned()]);
+        known
+    }
+}
+
+/// The rating page's URL without a score; `None` if it has no public URL.
+pub(crate) fn rating_url(
+    shared: &Shared,
+    (center, secret): (&Center, &[u8; 32]),
+    conversation: &Session,
+    (party, address): (PartyId, Option<u64>),
+) -> Option<String> {
+    let base = center.public_url()?;
+    let link = Link::Rating(conversation.id(), party, address.unwrap_or(0));
+    let token = (shared.sign)(secret, link, shared.runtime.now().plus(RATING_LINK));
+    Some(format!("{base}/{}&rate={token}", page_path(conversation)))
+}
+
+/// The Markdown before the first `![name](file:N)`, its name and number, and the rest.
+fn split_picture(text: &str) -> Option<(&str, &str, u8, &str)> {
+    text.match_indices("](file:").find_map(|(at, marker)| {
+        let (before, name) = text[..at].rsplit_once("![").filter(|(_, name)| !name.contains('\n'))?;
+        let (number, rest) = text[at + marker.len()..].split_once(')')?;
+        Some((before, name, number.parse().ok()?, rest))
+    })
+}
+
+/// Markdown as text. A pasted picture becomes its name in brackets, after `prefix`.
+pub(crate) fn to_plain(mut text: &str, prefix: &str) -> String {
+    let mut plain = String::new();
+    while let Some((before, name, _, rest)) = split_picture(text) {
+        plain.extend([markdown::convert(before, Markup::Plain), format!("[{prefix}{name}]")]);
+        text = rest;
+    }
+    plain + &markdown::convert(text, Markup::Plain)
+}
+
+/// Markdown as paragraphs of HTML. Each pasted picture is one of them.
+pub(crate) fn to_html(mut text: &str) -> Vec<String> {
+    let mut paragraphs = Vec::new();
+    while let Some((before, name, number, rest)) = split_picture(text) {
+        let name = html::escape(name);
+        let picture =
+            format!(r#"<img src="cid:file-{number}@holdfast" alt="{name}" style="max-width:100%">"#);
+        paragraphs.extend(by_direction(&html::from_markdown(before.trim_end())));
+        paragraphs.push(picture);
+        text = rest.trim_start();
+    }
+    paragraphs.extend(by_direction(&html::from_markdown(text)));
+    paragraphs.retain(|html| !html.is_empty());
+    paragraphs
+}

@@ -1,0 +1,239 @@
+//! The articles' vectors. One node computes and stores them, and then records the pass. Every node loads them
+//! when it sees that record.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::{Arc, Weak};
+
+use holdfast_config::center::Center;
+use holdfast_knowledge::Hash;
+use holdfast_knowledge::catalog::Catalog;
+use holdfast_knowledge::vectors::{self, Input, Vector, Vectors};
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::background::{Lease, MaintenanceJob};
+use serde::{Deserialize, Serialize};
+
+use super::{Error, Knowledge, blocking, pause_after, store};
+use crate::model::{Client, Feature};
+use crate::{Failure, Outbound};
+
+/// Texts in one request. With 4,096 dimensions, the response stays below the HTTP client's limit.
+pub const BATCH: usize = 8;
+
+/// The stored result of a pass.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Pass {
+    model: Option<Hash>,
+    /// The last version of the articles that was completed with this model, or 0.
+    pub version: u64,
+    /// The articles with a passage that the model rejected.
+    pub rejected: BTreeSet<String>,
+    /// Why the next version is not complete.
+    pub error: Option<String>,
+}
+
+/// The last pass that a node has loaded.
+#[derive(Default)]
+pub(super) struct Embedded {
+    /// The version of its record.
+    record: u64,
+    pass: Pass,
+    vectors: Arc<Vectors>,
+}
+
+impl Embedded {
+    fn pass(&self, center: &Center) -> Pass {
+        let model = model_hash(center);
+        if self.pass.model == model { self.pass.clone() } else { Pass { model, ..Pass::default() } }
+    }
+
+    /// `None` until the configured model's first pass is complete.
+    pub(super) fn vectors(&self, center: &Center) -> Option<Arc<Vectors>> {
+        (self.pass.version > 0 && self.pass.model == model_hash(center)).then(|| self.vectors.clone())
+    }
+}
+
+pub(super) fn is_configured(center: &Center) -> bool {
+    center.knowledge.as_ref().is_some_and(|settings| settings.embeddings.is_some())
+}
+
+/// The URL is no part of it, so moving a model to another server keeps its vectors. Request fields are,
+/// because one such as `dimensions` changes every vector.
+fn model_hash(center: &Center) -> Option<Hash> {
+    let settings = center.knowledge.as_ref()?;
+    let model = center.models.get(settings.embeddings.as_ref()?)?;
+    let mut parts = vec![model.model.as_str(), settings.passage_prefix.trim()];
+    parts.extend(model.request.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]));
+    Some(Hash::of(&parts))
+}
+
+pub(super) fn prefixed(prefix: &str, text: &str) -> String {
+    format!("{} {text}", prefix.trim()).trim_start().to_owned()
+}
+
+/// Embeds passages with the configured model.
+pub struct Embedder {
+    client: Client,
+    prefix: String,
+}
+
+impl Embedder {
+    /// `None` if no embedding model is configured.
+    pub fn new(outbound: &Outbound, center: &Center) -> Option<Self> {
+        let settings = center.knowledge.as_ref()?;
+        let client = outbound.model(center, settings.embeddings.as_ref(), Feature::Indexing)?;
+        Some(Self { client, prefix: settings.passage_prefix.clone() })
+    }
+
+    /// The vectors of the inputs that the model accepts. llama.cpp responds 500 to a whole batch if one input is
+    /// too long, so a failing batch is split. A short text then tells a rejected input from a failing server.
+    pub async fn batch(&self, inputs: &[Input]) -> Result<Vec<(Hash, Vector)>, Failure> {
+        match self.request(inputs).await {
+            Err(failure) if may_be_too_long(&failure) => {}
+            result => return result,
+        }
+        let mut accepted = Vec::new();
+        for input in inputs {
+            match self.request(std::slice::from_ref(input)).await {
+                Ok(vectors) => accepted.extend(vectors),
+                Err(failure) if may_be_too_long(&failure) => {
+                    drop(self.client.embed(&["Hello".to_owned()]).await?)
+                }
+                Err(failure) => return Err(failure),
+            }
+        }
+        Ok(accepted)
+    }
+
+    async fn request(&self, inputs: &[Input]) -> Result<Vec<(Hash, Vector)>, Failure> {
+        let texts: Vec<String> = inputs.iter().map(|input| prefixed(&self.prefix, &input.text)).collect();
+        let vectors = self.client.embed(&texts).await?;
+        Ok(inputs.iter().map(|input| input.hash).zip(vectors).collect())
+    }
+}
+
+fn may_be_too_long(failure: &Failure) -> bool {
+    matches!(failure.status(), Some(400 | 413 | 422 | 500))
+}
+
+impl Knowledge {
+    /// The last pass of the configured embedding model, if there is such a model.
+    pub fn pass(&self) -> Option<Pass> {
+        let center = self.center();
+        is_configured(&center).then(|| self.state().embedded.pass(&center))
+    }
+
+    /// Loads the vectors of a pass that this node has not seen.
+    pub(super) async fn load_vectors(&self) -> Result<Arc<Embedded>, Error> {
+        let _turn = self.loading_vectors.lock().await;
+        let rows = self.source.rows();
+        let known = self.state().embedded;
+        let Some(record) = store::PASSES.newer(&*rows, known.record).await? else { return Ok(known) };
+        let pass: Pass = store::decode(record.text.as_bytes())?;
+        let mut vectors = Vectors::default();
+        if let Some(model) = pass.model.filter(|_| pass.version > 0) {
+            let catalog = self.latest().await?;
+            let (inputs, found) = self.stored_vectors(model, catalog.clone()).await?;
+            vectors = Vectors::new(&catalog, &inputs, found);
+        }
+        let embedded = Arc::new(Embedded { record: record.version, pass, vectors: Arc::new(vectors) });
+        self.state.lock().embedded = embedded.clone();
+        Ok(embedded)
+    }
+
+    /// The texts of a version, and those of their vectors that are in memory or in the store.
+    async fn stored_vectors(
+        &self,
+        model: Hash,
+        catalog: Arc<Catalog>,
+    ) -> Result<(Vec<Input>, HashMap<Hash, Vector>), Error> {
+        let inputs = blocking(&self.outbound, move || vectors::inputs(&catalog)).await?;
+        let known = self.state().embedded;
+        let mut found = HashMap::new();
+        let mut missing = HashSet::new();
+        for input in &inputs {
+            match known.vectors.get(input.hash).filter(|_| known.pass.model == Some(model)) {
+                Some(vector) => found.extend([(input.hash, vector.clone())]),
+                None => missing.extend([input.hash]),
+            }
+        }
+        let stored = store::vectors(&*self.source.rows(), model, missing).await?;
+        found.extend(stored);
+        Ok((inputs, found))
+    }
+
+    /// Runs a pass if the articles or the model have changed since the last one.
+    async fn embed(&self, lease: &dyn Lease) -> Result<(), Error> {
+        let center = self.center();
+        let catalog = self.state().catalog;
+        let Some((embedder, model)) = Embedder::new(&self.outbound, &center).zip(model_hash(&center)) else {
+            return Ok(());
+        };
+        let version = catalog.version;
+        if self.state().embedded.pass(&center).version >= version {
+            return Ok(());
+        }
+        let known = self.load_vectors().await?;
+        let last = known.pass(&center);
+        if last.version >= version {
+            return Ok(());
+        }
+        let (pass, result) = match self.embed_missing(&embedder, model, catalog).await {
+            Ok(rejected) => (Pass { version, rejected, error: None, ..last }, Ok(())),
+            Err(error) => (Pass { error: Some(error.to_string()), ..last }, Err(error)),
+        };
+        if pass != known.pass {
+            let text = serde_json::to_string(&pass).map_err(|_| Error::Damaged)?;
+            lease.confirm().await;
+            store::PASSES.commit(&*self.source.rows(), known.record + 1, text).await?;
+            self.load_vectors().await?;
+        }
+        result
+    }
+
+    /// Returns the articles that the model rejected in part.
+    async fn embed_missing(
+        &self,
+        embedder: &Embedder,
+        model: Hash,
+        catalog: Arc<Catalog>,
+    ) -> Result<BTreeSet<String>, Error> {
+        let (mut inputs, found) = self.stored_vectors(model, catalog).await?;
+        let rows = self.source.rows();
+        let bytes_each = vectors::BYTES_MAX / inputs.len().max(1);
+        inputs.retain(|input| !found.contains_key(&input.hash));
+        let mut size = found.into_values().next().map(|it| it.bytes());
+        let mut rejected = BTreeSet::new();
+        for batch in inputs.chunks(BATCH) {
+            if size > Some(bytes_each) {
+                break;
+            }
+            let embedded = embedder.batch(batch).await?;
+            if embedded.iter().any(|(_, it)| *size.get_or_insert(it.bytes()) != it.bytes()) {
+                let why = "the vectors' size has changed; give another model another `model` name";
+                return Err(Failure::invalid_response(why).into());
+            }
+            store::put_vectors(&*rows, model, &embedded).await?;
+            let missing = batch.iter().filter(|input| embedded.iter().all(|(hash, _)| *hash != input.hash));
+            rejected.extend(missing.map(|input| input.article.clone()));
+        }
+        if size > Some(bytes_each) { Err(Error::TooManyVectors) } else { Ok(rejected) }
+    }
+}
+
+/// Keeps the stored vectors complete.
+pub struct EmbeddingJob(pub Weak<Knowledge>);
+
+impl MaintenanceJob for EmbeddingJob {
+    fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
+        let knowledge = self.0.clone();
+        Box::pin(async move {
+            while let Some(knowledge) = knowledge.upgrade() {
+                let result = knowledge.embed(&*lease).await;
+                let runtime = knowledge.source.runtime();
+                drop(knowledge);
+                runtime.sleep(pause_after(result)).await;
+            }
+        })
+    }
+}
