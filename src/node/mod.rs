@@ -13,11 +13,5 @@ pub mod lifecycle;
 pub mod listeners;
 pub mod logs;
 pub mod ops;
-mod replay;
 #[cfg(test)]
 mod temporary_store;
-
-/// The fuzz target for the CSV file of `holdfast routing replay`.
-pub fn fuzz_replay_file(bytes: &[u8]) {
-    drop(replay::spreadsheet::read(&String::from_utf8_lossy(bytes), None));
-}

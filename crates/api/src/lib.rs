@@ -27,7 +27,6 @@ pub mod policy;
 pub mod resource;
 pub mod responses;
 pub mod routes;
-pub mod scenes;
 pub mod transcript;
 
 use std::sync::Arc;

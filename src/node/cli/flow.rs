@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::Subcommand;
-use holdfast_api::scenes::play;
-use holdfast_api::scenes::scene::{self, Line, Scene, What};
 use holdfast_config::center::Center;
+use holdfast_dry_run::scenes::play;
+use holdfast_dry_run::scenes::scene::{self, Line, Scene, What};
 use holdfast_text::encoding;
 
 use super::super::exit::Exit;

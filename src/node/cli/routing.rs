@@ -8,6 +8,10 @@ use clap::{ArgGroup, Args, Subcommand};
 use holdfast_api_types::time::{self, Moment};
 use holdfast_base::types::Time;
 use holdfast_config::center::{self, Center, Origin, Source};
+use holdfast_dry_run::replay::report::Report;
+use holdfast_dry_run::replay::{
+    PERIOD_MAX, Roster, Shift, WAITS_MAX, Wait, WaitPage, simulation, spreadsheet,
+};
 use holdfast_spreadsheet::{Worksheet, is_workbook};
 use holdfast_text::encoding;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
@@ -15,8 +19,6 @@ use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use super::super::exit::Exit;
 use super::remote::{CONFIG, Node, block_on};
 use super::{Remote, UsageError};
-use crate::node::replay::report::Report;
-use crate::node::replay::{PERIOD_MAX, Roster, Shift, WAITS_MAX, Wait, WaitPage, simulation, spreadsheet};
 
 /// The largest CSV file.
 const CSV_BYTES_MAX: u64 = 256 << 20;

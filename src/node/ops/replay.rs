@@ -13,6 +13,8 @@ use holdfast_base::types::{AgentId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, Rejection};
+use holdfast_dry_run::replay::recorded::{SessionWaits, shifts};
+use holdfast_dry_run::replay::{PERIOD_MAX, Roster, Wait, WaitPage};
 use holdfast_shard_api::{Principal, RecordQuery, RequestError, StaffRouter};
 
 use super::super::logs::audit;
@@ -20,8 +22,6 @@ use super::admin::admin;
 use super::center::closed;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
-use crate::node::replay::recorded::{SessionWaits, shifts};
-use crate::node::replay::{PERIOD_MAX, Roster, Wait, WaitPage};
 
 /// The action in audit lines.
 const READ: &str = "read the routing history";

@@ -14,7 +14,9 @@ pub const READERS: [(&str, Reader); 6] = [
     ("workbooks", |bytes| check_rows(&workbook(bytes), Kind::Contacts)),
     ("archive-entries", holdfast_import_export::archive::fuzzed::entry),
     ("erasure-exports", |bytes| drop(holdfast_privacy::export_file::read(&String::from_utf8_lossy(bytes)))),
-    ("replay-files", holdfast::node::fuzz_replay_file),
+    ("replay-files", |bytes| {
+        drop(holdfast_dry_run::replay::spreadsheet::read(&String::from_utf8_lossy(bytes), None))
+    }),
 ];
 
 /// The parts of a workbook, except its sheet.

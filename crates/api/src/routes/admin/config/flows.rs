@@ -5,6 +5,7 @@ use axum::extract::Path;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::CENTER_BYTES;
 use holdfast_config_editor::{Caller, ConfigTable, Edit, FlowText, Proposal};
+use holdfast_dry_run::scenes::play::trial::{self, FlowTrial, FlowTrialScript, TrialError};
 use serde::Deserialize;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -15,7 +16,6 @@ use super::{ConfigError, Versions};
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::LargeBody;
-use crate::scenes::play::trial::{self, FlowTrial, FlowTrialScript, TrialError};
 
 /// The actions of one trial.
 const ACTIONS_MAX: usize = 200;
