@@ -7,11 +7,11 @@ use std::path::Path;
 fn the_embedded_demo_is_a_copy_of_the_one_in_config() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     for name in ["demo.toml", "demo-flow.toml", "demo-routing.toml"] {
-        let copy = root.join("crates/sample/config").join(name);
+        let copy = root.join("crates/sample-data/config").join(name);
         assert!(
             !copy.is_symlink()
                 && fs::read(&copy).unwrap() == fs::read(root.join("config").join(name)).unwrap(),
-            "run `cp config/{name} crates/sample/config/`"
+            "run `cp config/{name} crates/sample-data/config/`"
         );
     }
 }

@@ -42,7 +42,7 @@ pub(super) async fn initialize(
         apply_demo_responses(router).await?;
         knowledge::fill_demo(router).await?;
         if has_inbox {
-            holdfast_sample::fill_inbox(router).await.context("cannot generate the sample inbox")?;
+            holdfast_sample_data::fill_inbox(router).await.context("cannot generate the sample inbox")?;
         }
     }
     if !is_demo {

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use anyhow::{Context as _, ensure};
 use holdfast_runtime::Runtime;
-use holdfast_sample::{Plan, Progress};
+use holdfast_sample_data::{Plan, Progress};
 use holdfast_shard_api::StaffRouter;
 
 use crate::node::cli::demo::{self, SampleOptions};
@@ -23,7 +23,7 @@ pub(super) async fn center(
     let has_history = options.sample_data || !options.sample_inbox;
     let text =
         if has_history { fill(options, router, runtime).await? } else { Some(demo::CENTER.to_owned()) };
-    let inbox = if options.sample_inbox { holdfast_sample::INBOX_CENTER } else { "" };
+    let inbox = if options.sample_inbox { holdfast_sample_data::INBOX_CENTER } else { "" };
     Ok(text.map(|text| text + inbox + tables.as_str()))
 }
 
@@ -39,7 +39,7 @@ async fn fill(
     let rows = router.journals().rows();
     // A store without a configuration cannot hold any conversations, so it counts as empty.
     if router.center().version > 0 {
-        if !holdfast_sample::is_present(&*rows).await? {
+        if !holdfast_sample_data::is_present(&*rows).await? {
             tracing::warn!(
                 "--sample-data is ignored because the store is not empty; start with an empty store"
             );
@@ -58,6 +58,6 @@ async fn fill(
             tracing::info!(count = stored, "sample conversations are stored");
         }
     };
-    let filled = holdfast_sample::fill(&*rows, runtime, &router.secret(), plan, report).await;
+    let filled = holdfast_sample_data::fill(&*rows, runtime, &router.secret(), plan, report).await;
     Ok(Some(filled.context("cannot generate the sample data")?.center))
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use holdfast_base::types::Time;
-pub use holdfast_sample::DEMO_CENTER as CENTER;
+pub use holdfast_sample_data::DEMO_CENTER as CENTER;
 
 use crate::node::addresses::Addresses;
 

@@ -46,9 +46,9 @@ async fn store_with(table: Table, name: &str) -> (TempDir, Arc<dyn Rows>) {
 #[tokio::test]
 async fn a_stored_sample_plan_overrides_new_options() {
     let (_directory, rows) = store_with(Table::Config, "sample-plan").await;
-    let other = holdfast_sample::Plan::new(1, 1, Time(1_700_000_000_000)).unwrap();
+    let other = holdfast_sample_data::Plan::new(1, 1, Time(1_700_000_000_000)).unwrap();
     let filled =
-        holdfast_sample::fill(&*rows, &*SystemRuntime::start(), &[1; 32], other, |_| ()).await.unwrap();
+        holdfast_sample_data::fill(&*rows, &*SystemRuntime::start(), &[1; 32], other, |_| ()).await.unwrap();
     assert_eq!(filled.conversations, 3);
 }
 

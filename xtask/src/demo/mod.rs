@@ -222,9 +222,11 @@ mod tests {
     #[test]
     fn the_files_of_the_demo_share_no_table() {
         let mut seen = BTreeSet::new();
-        for file in
-            ["crates/sample/center.toml", "config/demo-mailbox/tables.toml", "config/demo-shop/tables.toml"]
-        {
+        for file in [
+            "crates/sample-data/center.toml",
+            "config/demo-mailbox/tables.toml",
+            "config/demo-shop/tables.toml",
+        ] {
             let text = std::fs::read_to_string(step::root().join(file)).expect(file);
             let headers = text.lines().filter(|line| line.starts_with('['));
             for header in headers.map(str::to_owned).collect::<BTreeSet<_>>() {

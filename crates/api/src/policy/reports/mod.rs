@@ -96,7 +96,7 @@ impl Reports {
 
     /// Whether the store holds sample data.
     pub async fn is_sample(&self) -> Result<bool, Problem> {
-        holdfast_sample::is_present(&*self.rows).await.map_err(unavailable)
+        holdfast_sample_data::is_present(&*self.rows).await.map_err(unavailable)
     }
 
     /// A report within the caller's scope.

@@ -15,7 +15,7 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::Clock;
-use holdfast_sample::{Plan, fill};
+use holdfast_sample_data::{Plan, fill};
 use holdfast_shard::start;
 use holdfast_shard_api::background::{
     Journal, JournalSource, Lease, MaintenanceJob, SourceError, SourceResult,

@@ -9,7 +9,7 @@ use holdfast_domain::session::event::{CloseReason, Event, EventKind, OfferEnd};
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_history::records::month as record_month;
 use holdfast_runtime::SystemRuntime;
-use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
+use holdfast_sample_data::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::reading;
