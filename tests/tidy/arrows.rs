@@ -161,7 +161,7 @@ fn an_upward_import_is_found() {
         ("crates/api/src/http/a.rs", "use crate::ApiState;\n"),
         ("crates/api/Cargo.toml", "[dependencies]\nholdfast-shard.workspace = true\n"),
         ("crates/audit/Cargo.toml", "[dependencies]\nholdfast-core.workspace = true\n"),
-        ("crates/tools/Cargo.toml", "[dependencies]\nholdfast-store.workspace = true\n"),
+        ("crates/load-test/Cargo.toml", "[dependencies]\nholdfast-store.workspace = true\n"),
         ("crates/config/Cargo.toml", "[dependencies]\ntokio = { workspace = true }\n"),
     ];
     for file in bad {

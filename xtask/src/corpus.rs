@@ -17,7 +17,7 @@ const PACKAGE: &str = "chitchat-dataset==0.9.0";
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Downloads the package with pip and writes corpus/chitchat.jsonl in the build directory. To replay your own
-conversations, see `holdfast corpus --help` and the format in crates/tools/src/corpus/mod.rs."
+conversations, see `holdfast corpus --help` and the format in crates/load-test/src/corpus/mod.rs."
 )]
 pub struct Args {
     /// Download and convert again even if the corpus exists

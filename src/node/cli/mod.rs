@@ -25,6 +25,10 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
+use holdfast_load_test::check::CheckArgs;
+use holdfast_load_test::corpus::CorpusArgs;
+use holdfast_load_test::drill::{self, DrillArgs, repair};
+use holdfast_load_test::load::LoadArgs;
 
 use self::admin::secrets;
 use self::demo::{Initial, SampleOptions};
@@ -33,10 +37,6 @@ use super::config::Role;
 use super::encryption::KeyError;
 use super::exit::Exit;
 use super::ops::drill::hold;
-use holdfast_tools::check::CheckArgs;
-use holdfast_tools::corpus::CorpusArgs;
-use holdfast_tools::drill::{self, DrillArgs, repair};
-use holdfast_tools::load::LoadArgs;
 
 /// A highly available contact-center chat server.
 #[derive(Debug, Parser)]

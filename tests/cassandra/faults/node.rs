@@ -7,9 +7,9 @@ use std::time::Duration;
 use holdfast_cassandra::connect;
 use holdfast_cassandra::options::Options;
 use holdfast_cassandra::schema::runner::{MigrationConfig, Runner};
+use holdfast_load_test::corpus;
+use holdfast_load_test::load::{self, Content, Credential, Pace, Transport};
 use holdfast_runtime::SystemRuntime;
-use holdfast_tools::corpus;
-use holdfast_tools::load::{self, Content, Credential, Pace, Transport};
 
 use super::fixture::{of_reads, of_writes};
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};

@@ -8,7 +8,7 @@ use holdfast_api_types::frames::Frame;
 use holdfast_api_types::{bodies, time};
 use holdfast_base::types::{ReservationId, SessionId};
 use holdfast_config::center::{Source, parse};
-use holdfast_tools::history;
+use holdfast_load_test::history;
 
 use super::Reader;
 

@@ -7,9 +7,9 @@ use std::io::{BufRead as _, BufReader};
 use std::path::Path;
 use std::time::Duration;
 
-use holdfast_tools::corpus;
-use holdfast_tools::history::{self, Line};
-use holdfast_tools::load::{self, Content, Credential, Options, Pace, Transport};
+use holdfast_load_test::corpus;
+use holdfast_load_test::history::{self, Line};
+use holdfast_load_test::load::{self, Content, Credential, Options, Pace, Transport};
 
 use super::super::support::agent::PASSWORD;
 use super::super::support::http::http_request;

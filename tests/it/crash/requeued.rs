@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_tools::load::{self, Content, Options, Pace};
+use holdfast_load_test::load::{self, Content, Options, Pace};
 
 use super::super::support::http::http_request;
 use super::super::support::node::{KEY, Plan, center};

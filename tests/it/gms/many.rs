@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use holdfast_load_test::corpus::{self, Conversation};
+use holdfast_load_test::history::Side;
 use holdfast_text::normalize::lines;
-use holdfast_tools::corpus::{self, Conversation};
-use holdfast_tools::history::Side;
 use serde_json::json;
 use tokio::task::JoinSet;
 

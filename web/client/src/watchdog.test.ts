@@ -1,4 +1,4 @@
-/** The watchdog's rule on a simulated clock. `crates/tools/src/load/tests/watchdog.rs` has the same cases. */
+/** The watchdog's rule on a simulated clock. `crates/load-test/src/load/tests/watchdog.rs` has the same cases. */
 
 import { expect, test } from "vitest";
 import { Watchdog } from "./watchdog.ts";

@@ -1,7 +1,7 @@
 /**
  * Decides when a client pings a silent connection, opens a second one, or gives the first one up. Pure: the
  * caller supplies the time, in milliseconds. The rule is documented in `docs/integration/streaming.md`, and
- * `crates/tools/src/load/link/watchdog.rs` implements it for the load client.
+ * `crates/load-test/src/load/link/watchdog.rs` implements it for the load client.
  */
 
 const DELAY_MIN_MS = 200;
