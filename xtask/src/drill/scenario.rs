@@ -1,4 +1,4 @@
-//! The scenarios of the takeover drill. Their limits are in `holdfast_pauses::limits`.
+//! The scenarios of the takeover drill. Their limits are in `holdfast_drill_analysis::limits`.
 
 use std::time::Duration;
 
@@ -165,7 +165,7 @@ pub const BETWEEN: Duration = Duration::from_millis(50);
 
 #[cfg(test)]
 mod tests {
-    use holdfast_pauses::limits::{Check, Suite, checks};
+    use holdfast_drill_analysis::limits::{Check, Suite, checks};
 
     use super::*;
 

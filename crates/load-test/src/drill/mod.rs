@@ -22,22 +22,21 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use holdfast_pauses::history::History;
-use holdfast_pauses::window::Span;
-use tokio::signal::unix::{SignalKind, signal};
-
 pub use args::DrillArgs;
 pub use client::ClientDrillArgs;
 pub use custom::repair;
-
-use crate::clock::{Clock, random};
-use crate::load::Playing;
 use holdfast_base::limits::DRILL_HOLD_EVERY;
+use holdfast_drill_analysis::history::History;
+use holdfast_drill_analysis::window::Span;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
 use report::{Load, Measured, Report, Subject, files};
 use round::{Round, now};
 use scenario::Scenario;
+use tokio::signal::unix::{SignalKind, signal};
+
+use crate::clock::{Clock, random};
+use crate::load::Playing;
 
 /// The exit code of a drill that did not start.
 const NOT_STARTED: u8 = 3;

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use futures_util::future::join_all;
-use holdfast_pauses::window::{Span, UnixMicros};
+use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
+use holdfast_drill_analysis::window::{Span, UnixMicros};
 
 use super::guard::Guard;
 use super::nodes::status::Status;
@@ -12,7 +13,6 @@ use super::nodes::{Nodes, margin};
 use super::scenario::{Scenario, TargetNodes};
 use super::{Drill, custom, flood};
 use crate::clock::Clock;
-use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
 
 /// The record of one round.
 #[derive(Clone, Debug)]

@@ -1,12 +1,11 @@
 //! The scenarios of `holdfast drill`, and the faults that they inject. The pass/fail limits of each scenario
-//! are in `holdfast_pauses::limits`.
+//! are in `holdfast_drill_analysis::limits`.
 
 use std::time::Duration;
 
 use clap::ValueEnum;
-use serde_json::{Value, json};
-
 use holdfast_base::limits::DRILL_LASTS;
+use serde_json::{Value, json};
 
 /// A fault or a maintenance operation that a drill can run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -174,7 +173,7 @@ impl Scenario {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_pauses::limits::{Suite, checks};
+    use holdfast_drill_analysis::limits::{Suite, checks};
 
     use super::*;
 

@@ -5,11 +5,10 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+pub use holdfast_drill_analysis::history::SHARDS;
 
 use super::control::Cluster;
 use super::snapshot::Snapshot;
-pub use holdfast_pauses::history::SHARDS;
-
 use crate::process::State;
 use crate::wait::{Wait, now};
 

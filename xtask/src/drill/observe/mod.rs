@@ -5,4 +5,4 @@ pub mod logs;
 pub mod owners;
 pub mod timeline;
 
-pub use holdfast_pauses::{history, window};
+pub use holdfast_drill_analysis::{history, window};

@@ -3,11 +3,10 @@
 use std::net::SocketAddr;
 
 use anyhow::{Context as _, ensure};
+pub use holdfast_drill_analysis::history::shard;
 use holdfast_testkit::cluster::ready::SHARDS;
 use holdfast_testkit::http::{Response, probe};
 use serde_json::Value;
-
-pub use holdfast_pauses::history::shard;
 
 /// The owner's node number for each shard.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Combines a round's fault, the load history and the node logs into per-round figures. Pure.
 
-use holdfast_pauses::impact::{Fault, Impact, Victims};
+use holdfast_drill_analysis::impact::{Fault, Impact, Victims};
 
 use super::long_pauses::LongPauses;
 use crate::drill::observe::cpu_pressure::CpuPressure;

@@ -3,13 +3,12 @@
 use std::path::Path;
 
 use anyhow::Context as _;
-use holdfast_pauses::chart::render;
+pub use holdfast_drill_analysis::chart::Mark;
+use holdfast_drill_analysis::chart::render;
 
 use crate::drill::observe::window::{Message, Span};
 use crate::drill::scene::round::Round;
 use crate::drill::testbed::Results;
-
-pub use holdfast_pauses::chart::Mark;
 
 /// Writes the chart of one stage, with a mark for each round.
 pub fn write(file: &Path, results: &Results) -> anyhow::Result<()> {

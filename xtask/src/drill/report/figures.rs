@@ -1,8 +1,8 @@
 //! Adds a scenario to the report: the shared evaluator's findings, and figures that explain them. Pure.
 
-use holdfast_pauses::evaluate::{Evaluator, Finding};
-use holdfast_pauses::impact::{Group, Impact, pooled, pooled_baseline};
-use holdfast_pauses::limits::Suite;
+use holdfast_drill_analysis::evaluate::{Evaluator, Finding};
+use holdfast_drill_analysis::impact::{Group, Impact, pooled, pooled_baseline};
+use holdfast_drill_analysis::limits::Suite;
 
 use super::analysis::RoundAnalysis;
 use super::long_pauses::{LongPauses, NOTICEABLE_MS};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use holdfast_pauses::impact::{Group, pooled_baseline};
+use holdfast_drill_analysis::impact::{Group, pooled_baseline};
 use serde_json::{Value, json};
 
 use super::analysis::RoundAnalysis;

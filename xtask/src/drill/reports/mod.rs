@@ -9,11 +9,13 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context as _;
-use holdfast_pauses::history::directory_shard;
+use figures::Figures;
+use holdfast_drill_analysis::history::directory_shard;
 use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::cluster::{key, ready};
 use holdfast_testkit::wait::{now, pause};
+use traffic::Traffic;
 
 use super::channels::staff::Staff;
 use super::observe::owners::Owners;
@@ -21,8 +23,6 @@ use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::load::center;
 use crate::report::{Bound, Report};
-use figures::Figures;
-use traffic::Traffic;
 
 const NODES: u8 = 3;
 /// The time that the cluster runs undisturbed between two kills.

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use holdfast_pauses::evaluate::Evaluator;
-use holdfast_pauses::impact::{Fault, Group, Impact};
-use holdfast_pauses::limits::Suite;
+use holdfast_drill_analysis::evaluate::Evaluator;
+use holdfast_drill_analysis::impact::{Fault, Group, Impact};
+use holdfast_drill_analysis::limits::Suite;
 
 use super::alerts::Watched;
 use super::step::{NODES, Step};
@@ -91,7 +91,7 @@ pub fn add_steps(
 #[cfg(test)]
 mod tests {
     use clap::ValueEnum as _;
-    use holdfast_pauses::limits::{Check, checks};
+    use holdfast_drill_analysis::limits::{Check, checks};
 
     use super::*;
 

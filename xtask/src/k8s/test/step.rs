@@ -1,5 +1,5 @@
 //! The steps of the test, which run while clients chat. Each step ends when the installation has fully
-//! recovered. The steps' limits are in `holdfast_pauses::limits`.
+//! recovered. The steps' limits are in `holdfast_drill_analysis::limits`.
 
 use std::process::Stdio;
 use std::time::Duration;

@@ -11,18 +11,18 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result};
-use holdfast_pauses::evaluate::{Evaluator, Finding};
-use holdfast_pauses::history::History;
-use holdfast_pauses::impact::{Fault, Group, Impact, Victims, pooled_baseline};
-use holdfast_pauses::limits::{Suite, checks};
-use holdfast_pauses::window::{Percentiles, fault_pauses};
+use holdfast_drill_analysis::evaluate::{Evaluator, Finding};
+use holdfast_drill_analysis::history::History;
+use holdfast_drill_analysis::impact::{Fault, Group, Impact, Victims, pooled_baseline};
+use holdfast_drill_analysis::limits::{Suite, checks};
+use holdfast_drill_analysis::window::{Percentiles, fault_pauses};
 use serde::Serialize;
 use serde_json::{Value, json};
+pub use subject::Subject;
 
 use super::round::Round;
 use super::scenario::Scenario;
 use crate::check::Verdict;
-pub use subject::Subject;
 
 /// A round and its impact on the canaries.
 #[derive(Debug)]
@@ -269,7 +269,7 @@ fn after(measured: &Measured) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use holdfast_pauses::window::{Message, Span};
+    use holdfast_drill_analysis::window::{Message, Span};
 
     use super::*;
 

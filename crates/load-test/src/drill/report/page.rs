@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use holdfast_pauses::chart::{Mark, escape, render};
-use holdfast_pauses::history::History;
-use holdfast_pauses::window::Span;
+use holdfast_drill_analysis::chart::{Mark, escape, render};
+use holdfast_drill_analysis::history::History;
+use holdfast_drill_analysis::window::Span;
 
 use super::{Report, after, prose};
 

@@ -1,8 +1,8 @@
 //! The report in sentences, for the page and the terminal. Pure.
 
 use clap::ValueEnum as _;
-use holdfast_pauses::evaluate::Finding;
-use holdfast_pauses::limits::{Check, Limit, Suite, checks};
+use holdfast_drill_analysis::evaluate::Finding;
+use holdfast_drill_analysis::limits::{Check, Limit, Suite, checks};
 
 use super::super::canaries::RATE;
 use super::super::scenario::Scenario;

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use holdfast_pauses::evaluate::Finding;
+use holdfast_drill_analysis::evaluate::Finding;
 
 use super::{Measured, Outcome, Report, after, prose};
 
