@@ -7,10 +7,11 @@ pub mod story;
 
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 use std::time::Duration;
 
-use holdfast_simulator::Simulator;
+use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 use tokio::task::JoinSet;
 use tokio::time::{Interval, MissedTickBehavior};

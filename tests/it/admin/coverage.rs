@@ -2,7 +2,7 @@
 
 use std::io::Cursor;
 
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::privacy::{chat, erase, open_chat, reaches, statuses};

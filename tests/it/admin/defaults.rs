@@ -1,7 +1,7 @@
 //! One set of defaults, and the choices that an upgrade keeps.
 
 use holdfast_config::center::{Source, parse};
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use holdfast_testkit::cluster::key::LIVE_ONLY;
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! Tests and health of integrations, against mock servers on loopback.
 
-use holdfast_simulator::{Kind, Push};
+use holdfast_provider_simulator::{Kind, Push};
 use serde_json::{Value, json};
 
 use super::support::{admin, audit_entries, start};

@@ -12,7 +12,7 @@ use std::path::Path;
 
 use futures_util::future::join_all;
 use holdfast_encryption::keys::Key;
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use secrecy::ExposeSecret as _;
 use serde_json::json;
 

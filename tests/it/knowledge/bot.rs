@@ -2,7 +2,7 @@
 
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures_util::future::join_all;
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 
 use super::*;
 use crate::api::outbound::Mock;

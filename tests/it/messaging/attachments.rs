@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
 use holdfast_integrations::channels::hosts::{AllowedHosts, Forbidden, PublicResolver, Trust};
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use reqwest::dns::Resolve as _;
 use serde_json::{Value, json};
 

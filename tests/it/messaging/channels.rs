@@ -1,7 +1,7 @@
 //! Every channel end to end, against the simulator. One node serves all channels of a test.
 
 use futures_util::future::join_all;
-use holdfast_simulator::{Action, Fault, Kind, Phone, Push};
+use holdfast_provider_simulator::{Action, Fault, Kind, Phone, Push};
 use serde_json::{Value, json};
 
 use super::support::Harness;

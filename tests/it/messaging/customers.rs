@@ -3,7 +3,7 @@
 
 use std::future::ready;
 
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::gateway::{APP_SECRET, accepting_api, batch, conversations, post, text, whatsapp_toml};

@@ -1,6 +1,6 @@
 //! Errors of a channel, through a running node: resending, unknown outcomes, errors in receipts and cancellation.
 
-use holdfast_simulator::{Fault, Kind, Phone};
+use holdfast_provider_simulator::{Fault, Kind, Phone};
 use serde_json::{Value, json};
 
 use super::support::Harness;

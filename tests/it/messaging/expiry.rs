@@ -3,7 +3,7 @@
 use std::future::ready;
 
 use axum::response::IntoResponse as _;
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use serde_json::json;
 
 use super::gateway::{APP_SECRET, Mock, accepting_api, batch, conversations, post, text, whatsapp_toml};

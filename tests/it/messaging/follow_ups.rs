@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::push::wait_for;
@@ -49,7 +49,7 @@ async fn abandoned(node: &Node, contact: Value) -> Customer {
 }
 
 /// Closes the phone's open conversation without a reply, and returns it.
-async fn dropped(harness: &Harness, phone: &holdfast_simulator::Phone, earlier: usize) -> String {
+async fn dropped(harness: &Harness, phone: &holdfast_provider_simulator::Phone, earlier: usize) -> String {
     let newest = || async {
         Some(harness.sessions(phone).await).filter(|all| all.len() > earlier)?.into_iter().next()
     };

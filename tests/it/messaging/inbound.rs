@@ -1,6 +1,6 @@
 //! Provider events that refer to our own messages, which need a real send. The core's tests cover the rest.
 
-use holdfast_simulator::{Action, Fault, Kind};
+use holdfast_provider_simulator::{Action, Fault, Kind};
 use serde_json::Value;
 
 use super::support::{Harness, SERVICE};

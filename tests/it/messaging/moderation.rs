@@ -1,6 +1,6 @@
 //! Blocking and retraction through the API.
 
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::support::Harness;

@@ -4,7 +4,7 @@ use std::process::Stdio;
 
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 

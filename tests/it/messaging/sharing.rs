@@ -77,8 +77,8 @@ async fn the_provider_gets_503_before_its_deadline_if_the_upstream_hangs() {
     // The system accepts connections for this listener, and nothing ever responds.
     let hanging = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let keys = format!("upstream = \"http://{}\"\nshare = 0", hanging.local_addr().expect("an address"));
-    let kind = holdfast_simulator::Kind::WeChat;
+    let kind = holdfast_provider_simulator::Kind::WeChat;
     let harness = Harness::builder(&[kind]).channel_keys(kind, &keys).start().await;
-    let webhook = harness.phone(kind, 1).webhook(holdfast_simulator::Action::text("Hello"));
+    let webhook = harness.phone(kind, 1).webhook(holdfast_provider_simulator::Action::text("Hello"));
     assert_eq!(harness.simulator.post(&webhook).await, Some(503));
 }

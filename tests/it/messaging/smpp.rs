@@ -2,7 +2,7 @@
 
 use std::future::ready;
 
-use holdfast_simulator::{Action, Fault, Kind, Phone};
+use holdfast_provider_simulator::{Action, Fault, Kind, Phone};
 use serde_json::Value;
 
 use super::gateway::has_metric;

@@ -7,7 +7,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_base::types::Time;
 use holdfast_config_store::accounts::preferences::QuietTimes;
-use holdfast_simulator::{Device, Push, Simulator};
+use holdfast_provider_simulator::{Device, Push, Simulator};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

@@ -2,7 +2,7 @@
 
 use std::future::ready;
 
-use holdfast_simulator::{Kind, Message, Phone, Push, Simulator};
+use holdfast_provider_simulator::{Kind, Message, Phone, Push, Simulator};
 use serde_json::{Value, json};
 
 use crate::support::http::{HttpRequest, http_request};

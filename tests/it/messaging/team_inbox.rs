@@ -1,6 +1,6 @@
 //! The acts, frames and errors of the team inbox, through the API.
 
-use holdfast_simulator::{Fault, Kind, Phone};
+use holdfast_provider_simulator::{Fault, Kind, Phone};
 use serde_json::{Value, json};
 
 use super::support::Harness;

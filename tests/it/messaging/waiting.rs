@@ -1,6 +1,6 @@
 //! A customer's wait through canceled replies, the close and the thread, with a bot, and when the assignee is absent.
 
-use holdfast_simulator::{Fault, Kind};
+use holdfast_provider_simulator::{Fault, Kind};
 use serde_json::{Value, json};
 
 use super::follow_ups::{listed, reply};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use axum::http::StatusCode;
 use holdfast_channel_adapters::signature::{hex, hmac_sha256};
-use holdfast_simulator::{Action, Kind, Simulator};
+use holdfast_provider_simulator::{Action, Kind, Simulator};
 use holdfast_store::monthly::{BUCKET, BUSY_AFTER};
 use parking_lot::Mutex;
 use serde_json::{Value, json};

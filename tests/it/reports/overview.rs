@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 

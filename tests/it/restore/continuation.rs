@@ -2,7 +2,7 @@
 
 use std::future::ready;
 
-use holdfast_simulator::{Fault, Kind, Phone, Simulator};
+use holdfast_provider_simulator::{Fault, Kind, Phone, Simulator};
 use serde_json::json;
 
 use super::removals::{conversation_with, staff, visitor};

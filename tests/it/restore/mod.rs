@@ -16,7 +16,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use holdfast_simulator::Simulator;
+use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 
 use self::story::{Round, chat, closed_chat, get, hold, post};

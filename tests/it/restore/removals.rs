@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_simulator::{Action, Kind, Simulator};
+use holdfast_provider_simulator::{Action, Kind, Simulator};
 use serde_json::{Value, json};
 
 use super::story::{chat, closed_chat, contact_of, erase, get, post, text};

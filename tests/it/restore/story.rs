@@ -3,7 +3,7 @@
 use std::future::ready;
 use std::path::Path;
 
-use holdfast_simulator::{Kind, Phone, Push, Simulator};
+use holdfast_provider_simulator::{Kind, Phone, Push, Simulator};
 use serde_json::{Value, json};
 
 use super::support::agent::PASSWORD;

@@ -1,6 +1,6 @@
 //! What a signed identity or a channel address verifies, and which tags reach a flow.
 
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use serde_json::{Value, json};
 
 use super::{Chat, chat, find, get, identified, import, plan, post, released_plan, string, tag, token};

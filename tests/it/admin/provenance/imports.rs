@@ -1,6 +1,6 @@
 //! Which profile an imported row joins.
 
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use serde_json::{Value, json};
 
 use super::{

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::{expect, expect_hits, expect_totals, export_with, get, post, target_of};

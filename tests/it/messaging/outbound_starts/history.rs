@@ -1,6 +1,6 @@
 //! A thread that an agent started opens no history to them until the customer writes in it.
 
-use holdfast_simulator::Kind;
+use holdfast_provider_simulator::Kind;
 use serde_json::{Value, json};
 
 use super::super::support::Harness;

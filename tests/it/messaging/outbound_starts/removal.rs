@@ -3,7 +3,7 @@
 use std::future::ready;
 use std::net::TcpListener;
 
-use holdfast_simulator::{Action, Kind, Simulator};
+use holdfast_provider_simulator::{Action, Kind, Simulator};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 

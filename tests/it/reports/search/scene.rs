@@ -1,6 +1,6 @@
 //! The conversations and items that the checks search.
 
-use holdfast_simulator::{Action, Kind};
+use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::{get, post, wait_for};

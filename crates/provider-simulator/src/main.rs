@@ -1,7 +1,7 @@
 //! Runs the provider simulator until it is stopped.
 
 use clap::Parser;
-use holdfast_simulator::Simulator;
+use holdfast_provider_simulator::Simulator;
 
 /// Simulates messaging providers, push services and a webhook consumer on loopback.
 #[derive(Parser)]

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use axum::http::StatusCode;
-use holdfast_simulator::{Action, Fault, Kind, Simulator, Status};
+use holdfast_provider_simulator::{Action, Fault, Kind, Simulator, Status};
 use serde_json::{Value, json};
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 
