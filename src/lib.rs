@@ -6,16 +6,29 @@
 //! `docs/architecture.md` maps the crates, `docs/protocol.md` defines the ownership protocol, and
 //! `docs/promises.md` lists the guarantees with their tests.
 //!
-//! This crate assembles the process ([`node`]) and implements the storage trait on [`cassandra`]. It may
-//! import every other crate, and re-exports the layers. Start at `node/assembly.rs`.
+//! This crate is the process: settings, listeners, logs, startup, shutdown and the command line. It may import
+//! every other crate, and has no chat logic. Start at [`assembly`].
 //!
-//! | Topic | Location in `node/` |
+//! | Topic | Location |
 //! |---|---|
-//! | Settings; log fields | `config/keys.rs`; `logs/fields.rs` |
+//! | Settings; log fields | `settings/keys.rs`; `logs/fields.rs` |
 //! | Body timeouts | `listeners/body.rs` |
-//! | Restores | `backend/restore.rs` |
+//! | Restores | `startup/restore.rs` |
 //! | Whether a store is encrypted; key files and Vault | `encryption/` |
-//! | Three sites | `backend/cluster/sites.rs` |
-//! | Edges | `backend/edge_process/` |
+//! | Three sites | `startup/cluster/sites.rs` |
+//! | Edges | `startup/edge_process/` |
 
-pub mod node;
+pub mod addresses;
+pub mod assembly;
+pub mod cli;
+mod encryption;
+pub mod exit;
+mod file_modes;
+pub mod lifecycle;
+pub mod listeners;
+pub mod logs;
+pub mod ops;
+pub mod settings;
+pub mod startup;
+#[cfg(test)]
+mod temporary_store;

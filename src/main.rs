@@ -6,7 +6,7 @@ mod resolver;
 use std::process::ExitCode;
 
 use clap::Parser as _;
-use holdfast::node::cli::{self, Cli};
+use holdfast::cli::{self, Cli};
 
 /// mimalloc needs less memory per idle connection than the system allocator.
 #[global_allocator]
@@ -25,5 +25,5 @@ fn main() -> ExitCode {
         eprintln!("holdfast: panic at {location}");
         tracing::error!(error = %location, "a task panicked");
     }));
-    cli::run(Cli::parse().command, holdfast::node::backend::build)
+    cli::run(Cli::parse().command, holdfast::startup::build)
 }

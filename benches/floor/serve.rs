@@ -5,9 +5,9 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use anyhow::Result;
-use holdfast::node::assembly::{self, Build, BuiltBackend, Peering, prepare};
-use holdfast::node::config::{Role, Settings};
-use holdfast::node::lifecycle::Lifecycle;
+use holdfast::assembly::{self, Build, BuiltBackend, Peering, prepare};
+use holdfast::lifecycle::Lifecycle;
+use holdfast::settings::{Role, Settings};
 use holdfast_api::auth::creations::Bounds;
 use holdfast_api::auth::token::Signer;
 use holdfast_runtime::Runtime;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::Command;
 
-use holdfast::node::config::KEYS;
+use holdfast::settings::KEYS;
 use serde_json::Value;
 
 use super::support::{Pod, chart, each, for_each_shape, list, tools};
@@ -137,7 +137,7 @@ fn every_setting_can_be_set_in_exactly_one_way() {
     assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set HOLDFAST_OPS_URL");
     assert!(set_by_chart.remove("HOLDFAST_DEMO_PASSWORD"), "the demo must get its password");
     // The binary ignores unknown variables, so a misspelled name would go unnoticed.
-    let known: BTreeSet<String> = KEYS.iter().map(holdfast::node::config::Key::variable).collect();
+    let known: BTreeSet<String> = KEYS.iter().map(holdfast::settings::Key::variable).collect();
     assert_eq!(
         set_by_chart.difference(&known).collect::<Vec<_>>(),
         Vec::<&String>::new(),

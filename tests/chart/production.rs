@@ -104,7 +104,7 @@ fn the_datacenter_matches_the_values_and_the_settings_of_three_machines() {
     );
     assert_eq!(values["secretName"], spec["users"][0]["secretName"]);
 
-    let machines = include_str!("../../src/node/cli/admin/init/cluster/cassandra.yaml").replace('%', "");
+    let machines = include_str!("../../src/cli/admin/init/cluster/cassandra.yaml").replace('%', "");
     let by_operator = ["cluster_name", "partitioner", "snitch", "address", "seed_provider", "director"];
     let without_paths = |mut value: Value| {
         value.as_object_mut().into_iter().for_each(|table| table.retain(|key, _| !key.ends_with("store")));

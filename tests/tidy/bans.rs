@@ -35,20 +35,20 @@ const IMPURE: [&str; 13] = [
 const OWNED: [(&str, &[&str]); 7] = [
     // No server module may use `aead` directly. Use `holdfast_encryption::cipher` instead.
     ("aead::", &[]),
-    ("hyper::", &["src/node/listeners/"]),
+    ("hyper::", &["src/listeners/"]),
     ("redb::", &["crates/store/src/rows/embedded/"]),
     ("minicbor::", &["crates/base/src/codec/", "crates/store/src/"]),
     (
         "reqwest::",
         &[
-            "src/node/",
+            "src/",
             "crates/integrations/src/",
             "crates/api/src/auth/oidc/",
             "crates/api/src/routes/gms/upstream",
         ],
     ),
     ("prometheus::", &["crates/metrics/src/"]),
-    ("figment::", &["src/node/config/"]),
+    ("figment::", &["src/settings/"]),
 ];
 
 /// Whether `line` contains `word` as a whole word. For example, `Instant` does not match `Instantly`.

@@ -27,7 +27,7 @@ const EXEMPT: &[(&str, &str)] = &[
 const MIGRATION: [&str; 3] = [
     "crates/config-store/src/upgrade.rs",
     "crates/statistics/src/aggregate/settings.rs",
-    "src/node/cli/admin/store/restore.rs",
+    "src/cli/admin/store/restore.rs",
 ];
 
 /// The members of each configuration table and stored type.

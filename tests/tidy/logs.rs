@@ -1,6 +1,6 @@
-//! Every log field is declared in `src/node/logs/fields.rs`, so that the reference page lists all of them.
+//! Every log field is declared in `src/logs/fields.rs`, so that the reference page lists all of them.
 
-use holdfast::node::logs::fields::FIELDS;
+use holdfast::logs::fields::FIELDS;
 
 use super::tree::{File, Tree, expect_none};
 

@@ -1,7 +1,7 @@
 //! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `OTHERS`.
 //! `holdfast config check` warns about any other variable.
 
-use holdfast::node::config::{KEYS, OTHERS};
+use holdfast::settings::{KEYS, OTHERS};
 
 use super::tree::{Tree, expect_none};
 
@@ -10,7 +10,7 @@ const PREFIX: &str = "HOLDFAST_";
 /// Files under these paths may contain unknown variable names: deliberate misspellings, or variables that
 /// Kubernetes injects.
 const EXEMPT: [&str; 7] = [
-    "src/node/config/",
+    "src/settings/",
     "tests/it/typed/config.rs",
     "tests/it/encryption/keys.rs",
     "tests/tidy/",
@@ -45,7 +45,7 @@ fn check(tree: &Tree) -> Vec<String> {
     let unknown = files.flat_map(|file| variable_names(&file.text).map(move |name| (file, name)));
     let unknown = unknown.filter(|(_, name)| !known(name));
     unknown
-        .map(|(file, name)| format!("{}: {name} is not in KEYS or OTHERS (src/node/config)", file.path))
+        .map(|(file, name)| format!("{}: {name} is not in KEYS or OTHERS (src/settings)", file.path))
         .collect()
 }
 

@@ -1,6 +1,6 @@
 //! Only admins reach the admin API, on every operation that the OpenAPI documents describe.
 
-use holdfast::node::ops;
+use holdfast::ops;
 use holdfast_api::auth;
 use holdfast_api::http::Surface;
 use serde_json::Value;

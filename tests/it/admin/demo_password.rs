@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use holdfast::node::addresses;
+use holdfast::addresses;
 use holdfast_testkit::node::Node;
 use serde_json::json;
 

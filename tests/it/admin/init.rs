@@ -4,7 +4,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Output, Stdio};
 
-use holdfast::node::addresses;
+use holdfast::addresses;
 use serde_json::json;
 
 use crate::support::http::http_request;

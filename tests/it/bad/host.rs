@@ -6,7 +6,7 @@ use std::os::unix::process::CommandExt as _;
 use std::path::Path;
 use std::process::Command;
 
-use holdfast::node::addresses::{self, Addresses};
+use holdfast::addresses::{self, Addresses};
 use holdfast_testkit::node::Node;
 use tokio::net::TcpStream;
 

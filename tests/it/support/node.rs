@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Output};
 
-use holdfast::node::addresses::{self, Addresses};
+use holdfast::addresses::{self, Addresses};
 use holdfast_testkit::cluster::key::LIVE_ONLY;
 use holdfast_testkit::node::{self, Signal};
 

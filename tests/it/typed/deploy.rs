@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use holdfast::node::addresses;
+use holdfast::addresses;
 use rustix::process::{Pid, Signal, kill_process};
 
 use crate::support::node::{center, holdfast, run};

@@ -1,7 +1,7 @@
 //! Every `holdfast` command in the documentation and in `--help` examples parses. The commands are not run.
 
 use clap::CommandFactory as _;
-use holdfast::node::cli::Cli;
+use holdfast::cli::Cli;
 
 use super::shell::{code, examples, refused};
 use crate::tidy::tree::{Tree, expect_none};

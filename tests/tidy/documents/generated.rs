@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use holdfast::node::logs::fields::FIELDS;
+use holdfast::logs::fields::FIELDS;
 
 /// Asserts that a file has the generated content. If `HOLDFAST_BLESS` is set, writes that content to the file
 /// first.
@@ -26,7 +26,7 @@ fn metrics_are_documented() {
 
 #[test]
 fn settings_are_documented() {
-    current("docs/reference/settings.md", &holdfast::node::config::table());
+    current("docs/reference/settings.md", &holdfast::settings::table());
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn log_fields_are_documented() {
          Holdfast logs one JSON object per line to standard error. Logs never contain chat text, userdata or tokens.\n\
          Audit lines have the target `audit`. Lines written while serving a request carry its span: search for\n\
          `span.request_id` to find them and the matching traces.\n\n\
-         This page is generated from `src/node/logs/fields.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
+         This page is generated from `src/logs/fields.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
          | Field | Description |\n|---|---|\n",
     );
     for field in FIELDS {

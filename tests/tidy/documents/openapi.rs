@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use holdfast::node::ops;
+use holdfast::ops;
 use holdfast_api::http::Surface;
 use holdfast_api::openapi;
 use serde_json::Value;

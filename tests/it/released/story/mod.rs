@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use holdfast::node::addresses::Addresses;
+use holdfast::addresses::Addresses;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 

@@ -1,0 +1,286 @@
+//! Runs a node or an edge: binds the listeners, builds the backend with [`Build`], serves, and shuts down in
+//! order within a deadline.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use holdfast_base::limits;
+use holdfast_runtime::Runtime;
+use holdfast_shard_api::BoxFuture;
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+
+use crate::addresses;
+use crate::exit::Exit;
+use crate::lifecycle::{Lifecycle, Phase, Signals, reload};
+use crate::listeners::{App, Closing, ListenError, Listener, MutualTls, ReloadableTls};
+use crate::ops::{AdminBackend, Check, Ops, drill};
+use crate::settings::{ListenerConfig, Role, Settings};
+
+/// The backend's routes, readiness check and shutdown steps.
+pub struct BuiltBackend {
+    /// Routes of the public listener.
+    pub public: Router,
+    /// `None` on an edge, which serves only customers.
+    pub within: Option<Within>,
+    /// The readiness check.
+    pub check: Check,
+    /// Tells HTTP clients to use another node, while the router still serves their requests.
+    pub part: Step,
+    /// Stops accepting input, tells streaming clients to resume elsewhere, and waits for the workers.
+    pub drain: Step,
+    /// Closes the store. Always called last, even if the drain did not finish.
+    pub close: Step,
+}
+
+/// The staff and admin interfaces of a node.
+pub struct Within {
+    /// Routes of the staff listener.
+    pub staff: Router,
+    /// The admin API of the ops listener.
+    pub ops: AdminBackend,
+}
+
+/// The bound peer socket and its TLS configuration. Only a clustered backend serves it.
+pub struct Peering {
+    /// `None` on an edge, which accepts no peer connections.
+    pub socket: Option<TcpListener>,
+    /// Mutual TLS, if enabled.
+    pub tls: Option<Arc<MutualTls>>,
+}
+
+/// Builds the backend of a process: its store, shards and routes.
+pub trait Build: Send {
+    /// Completes when the process can serve. Until then it reports what it is waiting for to the
+    /// [`Lifecycle`], for the probes.
+    fn build(
+        self: Box<Self>,
+        settings: &Settings,
+        runtime: Arc<dyn Runtime>,
+        inside: (Lifecycle, Peering),
+    ) -> BoxFuture<anyhow::Result<BuiltBackend>>;
+}
+
+/// Why a node did not start.
+#[derive(Debug, thiserror::Error)]
+pub enum RunError {
+    /// A listener could not be bound.
+    #[error(transparent)]
+    Listen(#[from] ListenError),
+    /// The backend could not be built.
+    #[error("{0:#}")]
+    Build(anyhow::Error),
+    /// Installing signal handlers or writing the addresses file failed.
+    #[error("{0}")]
+    System(#[from] std::io::Error),
+}
+
+/// Bound listeners that are not served yet: four on a node, two on an edge.
+struct Listeners {
+    public: Listener,
+    ops: Listener,
+    staff: Option<Listener>,
+    peer: Option<Listener>,
+    mutual: Option<Arc<MutualTls>>,
+}
+
+impl Listeners {
+    fn bind(settings: &Settings) -> Result<Self, ListenError> {
+        let listen = &settings.listen;
+        let mutual = listen.peer_tls().map(MutualTls::open).transpose();
+        let mutual = mutual.map_err(|error| ListenError::Tls { name: "peer", error })?.map(Arc::new);
+        // The link layer handles TLS on the peer socket itself.
+        let peer = ListenerConfig { tls_certificate: None, tls_key: None, ..listen.peer.clone() };
+        let is_node = settings.node.role == Role::Node;
+        let of_node = |name, config| is_node.then(|| Listener::bind(name, config)).transpose();
+        Ok(Self {
+            public: Listener::bind("public", &listen.public)?,
+            staff: of_node("staff", &listen.staff)?,
+            ops: Listener::bind("ops", &listen.ops)?,
+            peer: of_node("peer", &peer)?,
+            mutual,
+        })
+    }
+
+    /// The settings with port 0 replaced by the bound ports, which are advertised to other nodes.
+    fn known(&self, settings: &Settings) -> Settings {
+        let mut known = settings.clone();
+        let listen = &mut known.listen;
+        let own = [Some(&self.public), self.staff.as_ref(), Some(&self.ops)];
+        for (config, own) in [&mut listen.public, &mut listen.staff, &mut listen.ops].into_iter().zip(own) {
+            own.iter().for_each(|own| config.address.set_port(own.address().port()));
+        }
+        known
+    }
+
+    fn certificates(&self) -> Vec<Arc<dyn ReloadableTls>> {
+        let all = [Some(&self.public), self.staff.as_ref(), Some(&self.ops), self.peer.as_ref()];
+        let servers = all.into_iter().flatten().filter_map(Listener::tls);
+        let mutual = self.mutual.clone().map(|mutual| mutual as Arc<dyn ReloadableTls>);
+        servers.map(|tls| tls as Arc<dyn ReloadableTls>).chain(mutual).collect()
+    }
+
+    fn addresses(&self) -> addresses::Addresses {
+        addresses::Addresses {
+            public: self.public.url(),
+            staff: self.staff.as_ref().map(Listener::url).unwrap_or_default(),
+            ops: self.ops.url(),
+            peer: self.peer.as_ref().map(|peer| peer.address().to_string()).unwrap_or_default(),
+            pid: std::process::id(),
+        }
+    }
+}
+
+/// Runs until a stop signal. Calls `ready` with the addresses once the process accepts traffic.
+pub async fn run(
+    settings: &Settings,
+    build: Box<dyn Build>,
+    ready: impl FnOnce(&addresses::Addresses),
+) -> Result<Exit, RunError> {
+    let runtime = drill::clock::runtime(settings.node.drills);
+    let mut signals = Signals::catch()?;
+    let listeners = Listeners::bind(settings)?;
+    let addresses = listeners.addresses();
+    let settings = &listeners.known(settings);
+    let certificates = listeners.certificates();
+    let version = env!("CARGO_PKG_VERSION");
+    let node = &settings.node.name;
+    match settings.node.role {
+        Role::Node => tracing::info!(version, node, "starting the node"),
+        Role::Edge => tracing::info!(version, node, "starting the edge"),
+    }
+    runtime.spawn_blocking(Box::new(holdfast_integrations::http_client::check_root_certificates));
+    let serving = Serving::new(Arc::clone(&runtime));
+    let ops = Ops::new(serving.lifecycle.clone(), Arc::clone(&runtime));
+    let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;
+    serving.serve(ops_listener, App::Http(ops.router(settings.node.role)), &serving.last.clone());
+
+    let inside =
+        (serving.lifecycle.clone(), Peering { socket: peer.map(Listener::into_socket), tls: mutual });
+    let building = build.build(settings, Arc::clone(&runtime), inside);
+    let built = tokio::select! {
+        built = building => built.map_err(RunError::Build)?,
+        () = signals.stop(&certificates) => return Ok(Exit::Stopped),
+    };
+    // The directory is now known to be ours, so an existing addresses file was left by a killed process.
+    addresses::remove(&settings.store.directory);
+    let closing = serving.closing.clone();
+    ops.checks(built.check);
+    serving.serve(public, App::Http(built.public), &closing);
+    if let (Some(listener), Some(Within { staff, ops: inside })) = (staff, built.within) {
+        ops.open(inside);
+        serving.serve(listener, App::Http(staff), &closing);
+    }
+    serving.lifecycle.enter(Phase::Ready);
+    addresses::write(&settings.store.directory, &addresses)?;
+    ready(&addresses);
+    serving.watch_certificates(certificates.clone());
+
+    signals.stop(&certificates).await;
+    let hurried = CancellationToken::new();
+    runtime.spawn(Box::pin(signals.second(closing, hurried.clone())));
+    let exit = serving.stop(settings, (built.part, built.drain, built.close), hurried).await;
+    addresses::remove(&settings.store.directory);
+    Ok(exit)
+}
+
+/// The running listeners and their shutdown signals.
+struct Serving {
+    lifecycle: Lifecycle,
+    runtime: Arc<dyn Runtime>,
+    /// Stops the public and staff listeners.
+    closing: Closing,
+    /// Stops the ops listener last, so that probes and metrics work during the drain.
+    last: Closing,
+    ended: tokio::sync::mpsc::Sender<()>,
+    all_ended: tokio::sync::mpsc::Receiver<()>,
+}
+
+impl Serving {
+    fn new(runtime: Arc<dyn Runtime>) -> Self {
+        let (ended, all_ended) = tokio::sync::mpsc::channel(4);
+        let closing = Closing::default();
+        let last = Closing::default();
+        Self { lifecycle: Lifecycle::default(), runtime, closing, last, ended, all_ended }
+    }
+
+    fn serve(&self, listener: Listener, app: App, closing: &Closing) {
+        let runtime = Arc::clone(&self.runtime);
+        let ended = self.ended.clone();
+        let closing = closing.clone();
+        self.runtime.spawn(Box::pin(async move {
+            listener.serve(app, runtime, closing).await;
+            let _ = ended.send(()).await;
+        }));
+    }
+
+    /// Reloads the certificate files periodically, so that renewal needs no signal.
+    fn watch_certificates(&self, certificates: Vec<Arc<dyn ReloadableTls>>) {
+        if certificates.is_empty() {
+            return;
+        }
+        let runtime = Arc::clone(&self.runtime);
+        let closing = self.closing.clone();
+        self.runtime.spawn(Box::pin(async move {
+            while !closing.gently.is_cancelled() {
+                runtime.sleep(Duration::from_millis(limits::TLS_RELOAD_MS)).await;
+                reload(&certificates);
+            }
+        }));
+    }
+
+    /// Shuts down in order: fail readiness, wait for the notice period, redirect HTTP clients, stop
+    /// accepting, drain, close the connections, stop the ops listener and close the store.
+    async fn stop(mut self, settings: &Settings, ends: ShutdownSteps, hurried: CancellationToken) -> Exit {
+        self.lifecycle.enter(Phase::Draining);
+        let deadline = self.runtime.sleep(settings.stop.deadline.duration());
+        let notice = self.runtime.sleep(settings.stop.notice.duration());
+        let (part, drain, close) = ends;
+        let count = if settings.node.role == Role::Node { 2 } else { 1 };
+        let gentle = async {
+            tokio::select! {
+                () = notice => {}
+                () = hurried.cancelled() => {}
+            }
+            part().await;
+            self.closing.gently.cancel();
+            drain().await;
+            let cut = self.runtime.sleep(Duration::from_millis(limits::STOP_CUT_MS));
+            tokio::select! {
+                () = ended(&mut self.all_ended, count) => {}
+                () = cut => {}
+            }
+        };
+        let exit = tokio::select! {
+            () = gentle => Exit::Stopped,
+            () = deadline => Exit::Deadline,
+            () = hurried.cancelled() => Exit::Hurried,
+        };
+        self.closing.now.cancel();
+        self.last.gently.cancel();
+        self.last.now.cancel();
+        close().await;
+        self.lifecycle.enter(Phase::Stopped);
+        exit
+    }
+}
+
+/// Waits until `count` listeners have closed all their connections.
+async fn ended(all: &mut tokio::sync::mpsc::Receiver<()>, count: usize) {
+    for _ in 0..count {
+        all.recv().await;
+    }
+}
+
+/// The `part`, `drain` and `close` steps of [`BuiltBackend`].
+type ShutdownSteps = (Step, Step, Step);
+
+type Step = Box<dyn FnOnce() -> BoxFuture<()> + Send>;
+
+/// Creates the data directory, accessible only to its owner.
+pub fn prepare(directory: &Path) -> std::io::Result<()> {
+    use std::os::unix::fs::DirBuilderExt as _;
+    std::fs::DirBuilder::new().recursive(true).mode(0o700).create(directory)
+}

@@ -1,0 +1,241 @@
+//! `init --cluster`: the files of three machines that each run a node, Cassandra, HAProxy and keepalived.
+
+use std::net::Ipv4Addr;
+use std::path::{Path, PathBuf};
+
+use anyhow::ensure;
+use clap::Args;
+use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair, KeyUsagePurpose};
+
+use super::files::{Files, PRIVATE, PUBLIC};
+use super::{ENCRYPTION_KEY_FILE, SECRET_DIRECTORY, STORE_KEY_FILE, encryption_text, secrets, shell_word};
+use crate::cli::UsageError;
+
+/// A node's directory of settings, below a machine's folder.
+const SETTINGS: &str = "etc/holdfast";
+/// No machine needs it; it signs the certificates of further machines.
+const CA_KEY_FILE: &str = "ca.key";
+/// The folder for the Prometheus server, which is not one of the three machines.
+const PROMETHEUS: &str = "prometheus";
+/// The longest name of a network interface on Linux.
+const INTERFACE_MAX: usize = 15;
+
+/// The path below `etc`, the mode and the template of each file that has one.
+const TEMPLATES: [(&str, u32, &str); 11] = [
+    ("holdfast-cassandra/cassandra.yaml", PRIVATE, include_str!("cassandra.yaml")),
+    ("holdfast-cassandra/setup.cql", PRIVATE, include_str!("setup.cql")),
+    ("apt/sources.list.d/cassandra.sources", PUBLIC, include_str!("cassandra.sources")),
+    ("haproxy/holdfast.cfg", PUBLIC, include_str!("haproxy.cfg")),
+    ("keepalived/keepalived.conf", PUBLIC, include_str!("keepalived.conf")),
+    ("systemd/system/cassandra.service", PUBLIC, include_str!("cassandra.service")),
+    ("systemd/system/haproxy.service.d/holdfast.conf", PUBLIC, include_str!("haproxy.conf")),
+    ("systemd/system/holdfast-backup.service", PUBLIC, include_str!("holdfast-backup.service")),
+    ("systemd/system/holdfast-backup.timer", PUBLIC, include_str!("holdfast-backup.timer")),
+    ("systemd/system/holdfast-repair.service", PUBLIC, include_str!("holdfast-repair.service")),
+    ("systemd/system/holdfast-repair.timer", PUBLIC, include_str!("holdfast-repair.timer")),
+];
+
+/// The path below [`PROMETHEUS`] and the template of each file there.
+const MONITORING: [(&str, &str); 4] = [
+    ("prometheus.yml", include_str!("prometheus.yml")),
+    ("holdfast/alerts.yaml", include_str!("../../../../../helm/holdfast/rules/alerts.yaml")),
+    ("holdfast/machines.yaml", include_str!("../../../../../helm/holdfast/rules/machines.yaml")),
+    ("holdfast/objectives.yaml", include_str!("../../../../../helm/holdfast/rules/objectives.yaml")),
+];
+
+/// The options of `init` for a cluster.
+#[derive(Debug, Args)]
+pub(super) struct Options {
+    /// Write a folder for each of three machines, given by their IPv4 addresses
+    #[arg(long, value_name = "A,B,C", value_parser = machines, requires_all = ["address", "interface"])]
+    cluster: Option<[Ipv4Addr; 3]>,
+    /// With --cluster: a free address in the machines' subnet, to which clients connect
+    #[arg(long, value_name = "IP", value_parser = address, requires = "cluster")]
+    address: Option<Ipv4Addr>,
+    /// With --cluster: the machines' network interface, as `ip address` shows it; one name, or three
+    #[arg(long, value_name = "NAME", value_parser = interfaces, requires = "cluster")]
+    interface: Option<[String; 3]>,
+}
+
+fn address(typed: &str) -> Result<Ipv4Addr, String> {
+    let typed = typed.trim();
+    let ip: Ipv4Addr = typed.parse().map_err(|_| {
+        format!("`{typed}` must be an IPv4 address such as 10.0.0.1, without a port or a prefix length")
+    })?;
+    if ip.is_loopback() || ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast() {
+        return Err(format!("{ip} must be an address at which other machines can reach one machine"));
+    }
+    Ok(ip)
+}
+
+fn machines(typed: &str) -> Result<[Ipv4Addr; 3], String> {
+    let all = typed.split(',').map(address).collect::<Result<Vec<_>, _>>()?;
+    match all[..] {
+        [a, b, c] if a != b && b != c && a != c => Ok([a, b, c]),
+        [_, _, _] => Err("the three addresses must differ".to_owned()),
+        _ => Err(format!("expected three addresses, separated by commas, but found {}", all.len())),
+    }
+}
+
+fn interfaces(typed: &str) -> Result<[String; 3], &'static str> {
+    let is_name = |name: &&str| {
+        (1..=INTERFACE_MAX).contains(&name.len())
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
+    };
+    let names: Vec<_> = typed.split(',').map(str::trim).collect();
+    match names[..] {
+        _ if !names.iter().all(is_name) => Err("expected an interface name such as eth0 or ens18"),
+        [name] => Ok([name; 3].map(str::to_owned)),
+        [a, b, c] => Ok([a, b, c].map(str::to_owned)),
+        _ => Err("expected one name for all machines, or three names"),
+    }
+}
+
+impl Options {
+    /// The cluster, if the options describe one.
+    pub(super) fn cluster(&self) -> anyhow::Result<Option<Cluster>> {
+        let (Some(machines), Some(address), Some(interfaces)) = (self.cluster, self.address, &self.interface)
+        else {
+            return Ok(None);
+        };
+        ensure!(
+            !machines.contains(&address),
+            UsageError(format!("--address {address} belongs to a machine; choose a fourth, free address"))
+        );
+        Ok(Some(Cluster { machines, address, interfaces: interfaces.clone() }))
+    }
+}
+
+/// Three machines and the address that they share.
+pub(super) struct Cluster {
+    machines: [Ipv4Addr; 3],
+    address: Ipv4Addr,
+    interfaces: [String; 3],
+}
+
+impl Cluster {
+    /// What is created in the output directory.
+    pub(super) fn names(&self) -> Vec<String> {
+        let others = [CA_KEY_FILE, PROMETHEUS].map(str::to_owned);
+        self.machines.iter().map(Ipv4Addr::to_string).chain(others).collect()
+    }
+
+    /// Writes the folders. `common` has the names and texts of the files that a single node also has.
+    pub(super) fn write(
+        &self,
+        directory: &Path,
+        mut common: Vec<(PathBuf, String)>,
+        encrypt: bool,
+    ) -> anyhow::Result<()> {
+        let passwords =
+            [("%PASSWORD%", secrets::random_hex()?), ("%SUPERUSER_PASSWORD%", secrets::random_hex()?)];
+        let authority = authority()?;
+        common.push(("ca.pem".into(), authority.pem()));
+        common.push(("cassandra.password".into(), format!("{}\n", passwords[0].1)));
+        let accounts_key = Path::new(SECRET_DIRECTORY).join(ENCRYPTION_KEY_FILE);
+        for name in ["cluster.secret".into(), "drill.password".into(), accounts_key] {
+            common.push((name, format!("{}\n", secrets::random_hex()?)));
+        }
+        let mut settings = include_str!("holdfast.toml").to_owned();
+        if encrypt {
+            settings += &encryption_text(&Path::new("/").join(SETTINGS).join(STORE_KEY_FILE));
+        }
+        let (key, certificate) = issue(self.address, &authority)?;
+        let temporary = certificate + &key;
+
+        let mut files = Files::default();
+        for (index, machine) in self.machines.into_iter().enumerate() {
+            let folder = directory.join(machine.to_string());
+            let (etc, own) = (folder.join("etc"), folder.join(SETTINGS));
+            let values: Vec<_> = self.values(index).into_iter().chain(passwords.clone()).collect();
+            for private in [&folder, &own, &own.join(SECRET_DIRECTORY), &etc.join("holdfast-cassandra")] {
+                files.private_directory(private)?;
+            }
+            files.write(&own.join("holdfast.toml"), PRIVATE, &fill(&settings, &values))?;
+            for (name, text) in &common {
+                files.write(&own.join(name), PRIVATE, text)?;
+            }
+            for (path, mode, template) in TEMPLATES {
+                files.write(&etc.join(path), mode, &fill(template, &values))?;
+            }
+            let (key, certificate) = issue(machine, &authority)?;
+            files.write(&own.join("peer.key"), PRIVATE, &key)?;
+            files.write(&own.join("peer.pem"), PRIVATE, &certificate)?;
+            let (key, certificate) = issue(machine, &authority)?;
+            files.write(&etc.join("holdfast-cassandra/server.pem"), PRIVATE, &(key + &certificate))?;
+            files.write(&etc.join("haproxy/holdfast.pem"), PRIVATE, &temporary)?;
+            files.write(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
+        }
+        let prometheus = directory.join(PROMETHEUS);
+        for (path, template) in MONITORING {
+            files.write(&prometheus.join(path), PUBLIC, &fill(template, &self.values(0)))?;
+        }
+        files.write(&prometheus.join("holdfast/ca.pem"), PUBLIC, &authority.pem())?;
+        files.write(&directory.join(CA_KEY_FILE), PRIVATE, &authority.key().serialize_pem())?;
+        files.keep();
+        Ok(())
+    }
+
+    /// The placeholders of the templates, for one machine.
+    fn values(&self, index: usize) -> [(&'static str, String); 13] {
+        let machine = |index: usize| self.machines[index % 3].to_string();
+        [
+            ("%A%", machine(0)),
+            ("%B%", machine(1)),
+            ("%C%", machine(2)),
+            ("%SELF%", machine(index)),
+            ("%NEXT%", machine(index + 1)),
+            ("%PREVIOUS%", machine(index + 2)),
+            ("%NUMBER%", (index + 1).to_string()),
+            ("%ADDRESS%", self.address.to_string()),
+            ("%INTERFACE%", self.interfaces[index].clone()),
+            ("%ROUTER_ID%", self.address.octets()[3].max(1).to_string()),
+            // Distant priorities keep two machines from taking the address at the same moment.
+            ("%PRIORITY%", ["200", "125", "50"][index].to_owned()),
+            ("%BACKUP_HOUR%", ["01", "03", "05"][index].to_owned()),
+            ("%REPAIR_DAY%", ["Tue", "Thu", "Sat"][index].to_owned()),
+        ]
+    }
+
+    pub(super) fn print_next_steps(&self, directory: &Path, admin: &str) {
+        println!("Created a folder for each machine. Copy it there, and install it as root:\n");
+        for machine in self.machines {
+            println!("  {}", shell_word(&directory.join(machine.to_string())));
+        }
+        println!("\nThe files for your Prometheus are in {}.", shell_word(&directory.join(PROMETHEUS)));
+        println!("The steps are in the manual: docs/runbook/three-machines.md");
+        println!("Then open https://{}:8443/admin and sign in as {admin}.", self.address);
+        println!(
+            "The folders have all keys and passwords. Keep a copy of them and of {CA_KEY_FILE} in a safe"
+        );
+        println!("place, apart from the backups: a restore on new machines needs them.");
+    }
+}
+
+fn fill(template: &str, values: &[(&str, String)]) -> String {
+    values.iter().fold(template.to_owned(), |text, (name, value)| text.replace(name, value))
+}
+
+type Authority = CertifiedIssuer<'static, KeyPair>;
+
+fn authority() -> Result<Authority, rcgen::Error> {
+    let mut params = CertificateParams::default();
+    params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    params.key_usages = vec![KeyUsagePurpose::KeyCertSign];
+    params.distinguished_name.push(DnType::CommonName, "Holdfast cluster CA");
+    CertifiedIssuer::self_signed(params, KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?)
+}
+
+/// The certificates do not expire: all would expire at the same moment, and stop the whole cluster.
+fn subject(address: Ipv4Addr) -> Result<CertificateParams, rcgen::Error> {
+    let mut params = CertificateParams::new([address.to_string()])?;
+    params.distinguished_name.push(DnType::CommonName, address.to_string());
+    params.use_authority_key_identifier_extension = true;
+    Ok(params)
+}
+
+/// A new key and its certificate, in PEM.
+fn issue(address: Ipv4Addr, authority: &Authority) -> Result<(String, String), rcgen::Error> {
+    let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
+    Ok((key.serialize_pem(), subject(address)?.signed_by(&key, authority)?.pem()))
+}

@@ -1,0 +1,51 @@
+//! Shows progress and problems on standard error: a bar on a terminal, and occasional lines in a log.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use holdfast_import_export::client::Observer;
+use indicatif::ProgressBar;
+
+use crate::cli::routing::progress;
+
+/// The count at which a log gets its first line, unless `LINE_EVERY` passes before.
+const FIRST_LINE_AT: u64 = 1_000;
+const LINE_EVERY: Duration = Duration::from_secs(5);
+
+pub(super) struct Terminal {
+    bar: ProgressBar,
+    /// The time from the start until the latest line.
+    logged: Cell<Duration>,
+}
+
+impl Terminal {
+    /// `what` names the things that are counted.
+    pub fn new(total: Option<usize>, what: &'static str) -> Self {
+        Self { bar: progress(total, what), logged: Cell::default() }
+    }
+
+    /// Advances the bar, or prints a line if one is due.
+    pub fn add(&self, count: u64) {
+        self.bar.inc(count);
+        let done = self.bar.position();
+        let elapsed = self.bar.elapsed();
+        let logged = self.logged.get();
+        let is_due = elapsed >= logged + LINE_EVERY || (logged.is_zero() && done >= FIRST_LINE_AT);
+        if is_due && self.bar.is_hidden() {
+            self.logged.set(elapsed);
+            let total = self.bar.length().map(|total| format!("/{total}")).unwrap_or_default();
+            eprintln!("Progress: {done}{total} {}", self.bar.message());
+        }
+    }
+}
+
+impl Observer for Terminal {
+    fn advance(&self, file: &str, entries: u64) {
+        self.bar.set_message(format!("entries; {file}"));
+        self.add(entries);
+    }
+
+    fn problem(&self, line: &str) {
+        self.bar.suspend(|| eprintln!("{line}"));
+    }
+}

@@ -1,0 +1,121 @@
+//! Rule B11: finds the log entries of an abandoned history. They arise when an operator returns to a backup
+//! and runs it on a release that has no decision log.
+
+use std::collections::BTreeSet;
+
+use holdfast_api_types::time::Moment;
+use holdfast_audit::Filter;
+use holdfast_base::limits;
+use holdfast_base::types::Time;
+use holdfast_config::center::version::VersionRow;
+use holdfast_config::center::{self, Center, Grant, Origin, Source};
+use holdfast_config_store::versions;
+use holdfast_decision_log::{Backlog, Decision, LoggedTable, RowChange, last_served};
+use holdfast_runtime::SystemRuntime;
+use holdfast_store::changes::{FeedScan, SETTLED_AFTER};
+use holdfast_store::journal::keys::number;
+use holdfast_store::rows::Rows;
+use holdfast_store::status::StoreStatus;
+
+use crate::startup::unprepared::RECENT;
+
+/// Milliseconds of the change feed that are searched at once.
+const WINDOW: u64 = 3_600_000;
+
+/// Removes from the backlog what would replace the store's own history, and returns it.
+pub(super) async fn split(
+    backlog: &mut Backlog,
+    rows: &dyn Rows,
+    backup_started: Option<Time>,
+) -> anyhow::Result<Backlog> {
+    let Some(oldest) = backlog.oldest() else { return Ok(Backlog::default()) };
+    // A node with a log explains the use until shortly after its last heartbeat.
+    let from = last_served(rows).await?.map_or(oldest, |at| oldest.max(at.plus(RECENT)));
+    // Writes during the backup, or since an earlier run of this restore, belong to the log's history.
+    let status = StoreStatus::read(rows).await?;
+    let earlier_run = status.lost.iter().find(|lost| lost.to > oldest).map(|lost| lost.from);
+    let before = |backup: Time| Time(backup.0.saturating_sub(SETTLED_AFTER));
+    let until = earlier_run.or(backup_started.map(before)).unwrap_or_else(|| SystemRuntime::start().now());
+    let mut last = last_use(rows, from, until).await?;
+    if let Some(pause) = status.active_pause(last.unwrap_or(until)) {
+        last = last_use(rows, from, until.min(before(pause.from))).await?;
+    }
+    match last {
+        Some(at) => Ok(backlog.split_abandoned(rows, at).await?),
+        None => Ok(Backlog::default()),
+    }
+}
+
+/// The time of the store's last configuration version, audit entry or change in this period.
+async fn last_use(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Result<Option<Time>> {
+    // Such a store records no times, so it may have been in use until now.
+    let Some(version) = versions::history(rows, u64::MAX, 1).await?.pop().and_then(|newest| newest.row)
+    else {
+        return Ok(Some(until));
+    };
+    let filter = Filter { from: Some(from), to: Some(until.max(from)), ..Filter::default() };
+    let audited = holdfast_audit::query(rows, &filter, None, 1).await?.entries.pop().map(|entry| entry.at);
+    let mut last = audited.max(Some(version.time).filter(|at| (from..until).contains(at)));
+    let mut end = until;
+    while end > last.unwrap_or(from) {
+        let start = from.max(Time(end.0.saturating_sub(WINDOW)));
+        let mut scan = FeedScan::new(start, end);
+        while !scan.is_finished() {
+            last = last.max(scan.next(rows, limits::STORE_PAGE_ROWS).await?.pop().map(|change| change.at));
+        }
+        end = start;
+    }
+    Ok(last)
+}
+
+/// Prints what the restore has omitted, so that the operator can repeat it.
+pub(super) async fn report(abandoned: &Backlog, rows: &dyn Rows) {
+    let (Some(oldest), Some(newest)) = (abandoned.oldest(), abandoned.newest()) else { return };
+    let mut changes = Vec::new();
+    for decision in abandoned.decisions() {
+        if let Decision::RowChanged { change } = decision {
+            changes.push(change);
+        }
+    }
+    eprintln!(
+        "warning: the store was in use without the log's entries from {} to {}, so it keeps its own \
+         configuration and accounts. The nodes repeat the logged erasures and redactions. Check what was \
+         omitted, and repeat what you still need:",
+        Moment(oldest),
+        Moment(newest)
+    );
+    for (table, what) in [
+        (LoggedTable::Config, "changes of the configuration, passwords, second factors, keys and articles"),
+        (LoggedTable::ChannelAddresses, "opt-outs and blocks of addresses that the store has changed too"),
+        (LoggedTable::Privacy, "changes of holds and erasure requests that conflict with the store's"),
+    ] {
+        match changes.iter().filter(|change| change.table == table).count() {
+            0 => {}
+            count => eprintln!("  {what}: {count}"),
+        }
+    }
+    for path in revoked(&changes, rows).await.unwrap_or_default() {
+        eprintln!("  {path}: the log revoked this access, but the store grants it");
+    }
+}
+
+/// The access that the abandoned configuration versions revoked, and that the store still grants. `None` if
+/// there is no such version, or a text cannot be read.
+async fn revoked(changes: &[&RowChange], rows: &dyn Rows) -> Option<BTreeSet<String>> {
+    let logged = || changes.iter().filter(|change| change.partition == versions::KIND);
+    let first = logged().map(|change| number(&change.clustering)).min()?;
+    let last = VersionRow::read(&logged().max_by_key(|change| number(&change.clustering))?.value)?;
+    let partition = versions::text_partition(&last.text_hash);
+    let text = changes.iter().find(|change| change.partition == partition)?;
+    let abandoned = parse(std::str::from_utf8(&text.value).ok()?)?;
+    let beyond = async |version| {
+        Some(parse(&versions::text(rows, version, 0).await.ok()??)?.grants_beyond(&abandoned))
+    };
+    let newest = versions::history(rows, u64::MAX, 1).await.ok()?.pop()?.version;
+    let (common, own) = (beyond(first.saturating_sub(1)).await?, beyond(newest).await?);
+    Some(common.intersection(&own).map(Grant::path).collect())
+}
+
+fn parse(text: &str) -> Option<Center> {
+    Some(center::read(&[Source { name: "configuration", text }], Origin::Stored).ok()?.center)
+}

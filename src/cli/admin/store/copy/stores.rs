@@ -1,0 +1,115 @@
+//! Opens the two stores of a copy, and scans their tables.
+
+use std::sync::Arc;
+
+use anyhow::{Context as _, ensure};
+use futures_util::stream::{self, LocalBoxStream};
+use futures_util::{StreamExt as _, TryStreamExt as _};
+use holdfast_cassandra::statements::columns;
+use holdfast_cassandra::{Cassandra, connect, schema, unchecked};
+use holdfast_encryption::rows::RowCipher;
+use holdfast_runtime::SystemRuntime;
+use holdfast_store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
+use holdfast_store::rows::{Rows, Table};
+use scylla::client::session::Session;
+use scylla::statement::Consistency;
+
+use super::super::backup::{RANGES, token_ranges};
+use crate::settings::{Settings, StoreKind};
+use crate::startup::cassandra::options;
+
+/// Token ranges that are read at once.
+const CONCURRENCY: usize = 8;
+
+/// A store whose tables can be listed.
+pub(super) enum Scanner {
+    Embedded(ReadOnlyStore),
+    Cassandra(Box<Session>, String),
+}
+
+/// Opens a store for writing, without decryption. A missing embedded store is created.
+pub(super) async fn writable(settings: &Settings) -> anyhow::Result<Arc<dyn Rows>> {
+    match settings.store.kind {
+        StoreKind::Embedded => Ok(embedded::open(Options::new(&settings.store.directory))?),
+        StoreKind::Cassandra => Ok(Scanner::open(settings).await?.1),
+    }
+}
+
+impl Scanner {
+    /// Also returns the store, without decryption.
+    pub async fn open(settings: &Settings) -> anyhow::Result<(Self, Arc<dyn Rows>)> {
+        if settings.store.kind == StoreKind::Embedded {
+            let store = ReadOnlyStore::open(&settings.store.directory)?;
+            let rows = store.0.clone();
+            return Ok((Self::Embedded(store), rows));
+        }
+        let options = options(settings);
+        let (session, keyspace) = (connect::upkeep(&options).await?, options.keyspace.clone());
+        let schema = schema::status(&session, &keyspace).await?;
+        ensure!(schema.is_usable(), "keyspace {keyspace}: {schema}");
+        let rows = Cassandra::open(SystemRuntime::start(), options, unchecked());
+        rows.reachable().await;
+        Ok((Self::Cassandra(Box::new(session), keyspace), rows))
+    }
+
+    /// The decrypted rows of a table, in any order.
+    pub fn rows<'a>(
+        &'a self,
+        table: Table,
+        cipher: Option<&'a RowCipher>,
+    ) -> LocalBoxStream<'a, anyhow::Result<ScannedRow>> {
+        let stored = match self {
+            Self::Embedded(store) => stream::try_unfold(None, move |after: Option<ScannedRow>| async move {
+                let page = store.scan(table, after.as_ref())?;
+                let last = page.last().cloned();
+                anyhow::Ok(last.map(|last| (stream::iter(page).map(anyhow::Ok), Some(last))))
+            })
+            .try_flatten()
+            .boxed_local(),
+            Self::Cassandra(session, keyspace) => {
+                stream::once(scan(session, keyspace, table)).try_flatten().boxed_local()
+            }
+        };
+        let decrypt = move |row: anyhow::Result<ScannedRow>| {
+            let mut row = row.with_context(|| format!("cannot read the table {}", table.name()))?;
+            if let Some(cipher) = cipher {
+                row.value = cipher.decrypt((table, &row.partition, &row.clustering), &row.value)?;
+            }
+            Ok(row)
+        };
+        stored.map(decrypt).boxed_local()
+    }
+}
+
+/// Reads all replicas, so that every scan finds the same rows.
+async fn scan<'a>(
+    session: &'a Session,
+    keyspace: &str,
+    table: Table,
+) -> anyhow::Result<LocalBoxStream<'a, anyhow::Result<ScannedRow>>> {
+    let (name, p, c) = columns(table);
+    let text = format!(
+        "SELECT {p}, {c}, body, WRITETIME(body) FROM {keyspace}.{name} WHERE token({p}) >= ? AND token({p}) <= ?"
+    );
+    let mut query = session.prepare(text).await?;
+    query.set_consistency(Consistency::All);
+    query.set_is_idempotent(true);
+    // These tables have rows of a megabyte.
+    query.set_page_size(if matches!(table, Table::Records | Table::Config) { 8 } else { 200 });
+    let is_mostly_deleted = matches!(
+        table,
+        Table::Heads | Table::Journal | Table::ActiveSessions | Table::Wakeups | Table::Workbins
+    );
+    let ranges = stream::iter(token_ranges(if is_mostly_deleted { RANGES } else { 16 })).map(move |range| {
+        let pages = session.execute_iter(query.clone(), range);
+        async move {
+            anyhow::Ok(
+                pages.await?.rows_stream::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>()?.err_into::<anyhow::Error>(),
+            )
+        }
+    });
+    let rows = ranges.buffer_unordered(CONCURRENCY).try_flatten().map_ok(|(p, c, value, timestamp)| {
+        ScannedRow { partition: p.into(), clustering: c.into(), value: value.into(), timestamp }
+    });
+    Ok(rows.boxed_local())
+}

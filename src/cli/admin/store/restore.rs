@@ -1,0 +1,217 @@
+//! `holdfast store restore`: prepares a restored backup while no node is running.
+
+use anyhow::{Context as _, bail, ensure};
+use clap::Args;
+use holdfast_api::auth::token::random_secret;
+use holdfast_api_types::time;
+use holdfast_base::types::Time;
+use holdfast_config_store::upgrade::Upgrade;
+use holdfast_config_store::versions::stored_level;
+use holdfast_decision_log::{Backlog, Location, StoreLog, forget_receipts};
+use holdfast_integrations::knowledge::drop_lost_articles;
+use holdfast_runtime::SystemRuntime;
+use holdfast_shard::generation;
+use holdfast_shard::restore::Reconciler;
+use holdfast_store::rows::Rows;
+use holdfast_store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
+
+use super::{Local, abandoned, backup, upgrade, with_store};
+use crate::encryption::OpenStore;
+use crate::exit::Exit;
+use crate::settings::{Settings, StoreKind};
+use crate::startup::restore::{existing_location, is_replicated};
+
+/// The storage levels from which a backup has a decision log, and from which every node has all its entries.
+const LOGGED_LEVEL: u32 = 4;
+const REPLICATED_LEVEL: u32 = 6;
+
+/// Options of `store restore`.
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Run it with the nodes' settings, after the backup is in place and before any node starts. It writes back what
+the decision log has recorded since the backup, signs out all staff, and suspends deliveries and retention until
+`holdfast store release`. A store that was in use after those decisions keeps its configuration and accounts.
+If it is interrupted, run it again. See docs/runbook/backup.md.")]
+pub struct Restore {
+    /// When `holdfast-backup` began, so that `verify` does not report later conversations as damaged
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    backup_started: Option<Time>,
+    /// Abandon all decisions since the backup: erased data, old passwords and removed keys return
+    #[arg(long)]
+    without_log: bool,
+    /// Use a log that is known to lack entries: the decisions that it lacks are undone
+    #[arg(long, conflicts_with = "without_log")]
+    incomplete_log: bool,
+    #[command(flatten)]
+    local: Local,
+}
+
+fn parse_time(text: &str) -> Result<Time, String> {
+    time::parse(text.trim()).ok_or_else(|| "expected a time such as 2027-01-31T02:00:00Z".to_owned())
+}
+
+impl Restore {
+    pub(super) async fn run(self) -> anyhow::Result<Exit> {
+        let settings = self.local.settings()?;
+        let missing = || {
+            let log = settings.decision_log_at();
+            format!("the decision log {log} does not exist; mount it, or pass --without-log")
+        };
+        let location =
+            if self.without_log { None } else { Some(existing_location(&settings)?.with_context(missing)?) };
+        let prepare = async |OpenStore { rows, .. }: OpenStore| {
+            let founded = self.prepare(&settings, &*rows, location).await?;
+            if settings.store.kind == StoreKind::Cassandra {
+                generation::abandon(&*rows, founded).await?;
+                // On the embedded store, the node does it.
+                if let Some(found) = Upgrade::find(&*rows).await?.filter(|found| !found.links_contacts()) {
+                    upgrade::commit(found, &settings, rows).await?;
+                }
+            }
+            anyhow::Ok(())
+        };
+        with_store(&settings, prepare).await?;
+        if self.without_log {
+            eprintln!(
+                "warning: erased data, removed staff and old passwords are back. Before you admit users, follow \
+                 docs/runbook/backup.md#without-a-decision-log"
+            );
+        }
+        println!(
+            "All staff are signed out. Start the nodes, then run `holdfast store verify` and `holdfast store release`."
+        );
+        Ok(Exit::Stopped)
+    }
+
+    /// Reconciles a backup that was taken during a pause, and returns that pause.
+    async fn reconcile(
+        &self,
+        settings: &Settings,
+        rows: &dyn Rows,
+        shards: u16,
+    ) -> anyhow::Result<Option<BackupPause>> {
+        let status = StoreStatus::read(rows).await?;
+        let pause = status.active_pause(self.backup_started.unwrap_or_default());
+        if settings.store.kind != StoreKind::Cassandra {
+            return Ok(pause);
+        }
+        if let Some(BackupPause { from: began, .. }) = pause {
+            backup::reconcile(
+                settings,
+                &Reconciler { rows, shards, began, now: SystemRuntime::start().now() },
+            )
+            .await?;
+        } else if self.backup_started.is_none() && !status.is_held() {
+            eprintln!(
+                "warning: the backup began without `holdfast store backup begin`; it is consistent only if \
+                 holdfast-backup took it, or if no node was running"
+            );
+        }
+        Ok(pause)
+    }
+
+    /// Writes back the logged rows, and returns the entries that it omitted.
+    async fn write_back(
+        &self,
+        settings: &Settings,
+        rows: &dyn Rows,
+        log: &StoreLog,
+        pause: Option<BackupPause>,
+    ) -> anyhow::Result<Backlog> {
+        if !log.exists().await? || log.days().await?.is_empty() {
+            bail!(
+                "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
+            );
+        }
+        if is_replicated(settings) {
+            let is_complete = stored_level(rows).await? >= REPLICATED_LEVEL;
+            ensure!(
+                is_complete || self.incomplete_log,
+                "below storage level 6, each node has only its own log entries; merge them, and pass --incomplete-log"
+            );
+            log.pull(rows, Time(0)).await?;
+        }
+        let replay_from = StoreStatus::read(rows).await?.replay_from;
+        if replay_from > Time(0) {
+            eprintln!(
+                "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
+                 restore's backup in place again first",
+                time::Moment(replay_from)
+            );
+        }
+        if let Some(pause) = pause {
+            forget_receipts(log, rows, pause, SystemRuntime::start().now()).await?;
+        }
+        let mut backlog = Backlog::read(log, rows, replay_from).await?;
+        ensure!(
+            self.incomplete_log || backlog.unlogged() == 0,
+            "the log lacks {} entries from before the backup, and may lack later ones; if nodes wrote to other \
+             locations, copy their entries here, or else pass --incomplete-log",
+            backlog.unlogged()
+        );
+        let (count, newest) = (backlog.decisions().len(), backlog.newest());
+        let abandoned = abandoned::split(&mut backlog, rows, self.backup_started).await?;
+        print_summary(count, newest, backlog.restore_rows(rows).await?);
+        abandoned::report(&abandoned, rows).await;
+        if is_replicated(settings) {
+            log.push(rows, true).await?;
+        }
+        stored_level(rows).await.context(
+            "the log's newest configuration cannot be read; put the backup in place again, and run this \
+             command with the complete log or with --without-log",
+        )?;
+        Ok(abandoned)
+    }
+
+    /// Returns the backup's generation.
+    async fn prepare(
+        &self,
+        settings: &Settings,
+        rows: &dyn Rows,
+        location: Option<Location>,
+    ) -> anyhow::Result<u32> {
+        let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
+        if location.is_none() && stored_level(rows).await? < LOGGED_LEVEL {
+            bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
+        }
+        let pause = self.reconcile(settings, rows, cluster.shards).await?;
+        let abandoned = match &location {
+            Some(location) => {
+                self.write_back(settings, rows, &location.of_store(&cluster.secret), pause).await?
+            }
+            None => Backlog::default(),
+        };
+        let now = SystemRuntime::start().now();
+        let has_log = location.is_some();
+        match drop_lost_articles(rows, now.0).await {
+            Ok(0) => {}
+            Ok(count) => {
+                eprintln!("warning: articles that the log lacks were removed: {count}; import them again")
+            }
+            Err(error) => eprintln!("warning: cannot check the articles: {error}"),
+        }
+        let lost = LostPeriod {
+            from: self.backup_started.or(pause.map(|pause| pause.from)).unwrap_or(now),
+            to: now,
+        };
+        let begin = move |status: &mut StoreStatus| {
+            status.begin_restore(random_secret(), lost, has_log);
+            status.timestamp_base = Some(now);
+        };
+        StatusCell::default().update(rows, now, begin).await?;
+        // Last, because a node would take these receipts for a finished restore.
+        abandoned.store_receipts(rows).await?;
+        Ok(cluster.fenced_below)
+    }
+}
+
+fn print_summary(count: usize, newest: Option<Time>, written: usize) {
+    println!("Log entries since the backup: {count}; rows written back: {written}");
+    if let Some(newest) = newest {
+        println!("Newest entry: {}", time::Moment(newest));
+    } else {
+        eprintln!(
+            "warning: the log has nothing newer than the backup; check that it is not an outdated copy"
+        );
+    }
+}

@@ -1,0 +1,202 @@
+//! Checks the node's machine: data directory, free space, running process, ports, certificates, secrets and
+//! the open-file limit. The checks change nothing, although the port check binds each port briefly.
+
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
+
+use holdfast_cassandra::preflight::{Finding, Severity};
+
+use crate::addresses::{self, Addresses};
+use crate::listeners::{MutualTls, OpenFileLimit, Tls, open};
+use crate::settings::{ByteSize, FilesAt, Settings, StoreKind};
+
+/// The code of every check, in the order in which the findings are reported. Each code is a heading in the
+/// runbook.
+#[cfg(test)]
+pub(super) const CODES: [&str; 8] =
+    ["directory", "space", "process", "ports", "certificates", "secrets", "open_files", "files"];
+
+pub(super) const PAGE: &str = "docs/runbook/node.md";
+
+/// Runs the checks that need no store.
+pub(super) fn inspect(settings: &Settings) -> Vec<Finding> {
+    let running = running(&settings.store.directory);
+    let findings = [
+        directory(settings),
+        space(settings),
+        process(settings, running.as_ref()),
+        ports(settings, running.is_some()),
+        certificates(settings),
+        secrets(settings),
+        open_files(settings),
+        files(settings),
+    ];
+    findings.into_iter().map(|finding| finding.on_page(PAGE)).collect()
+}
+
+fn directory(settings: &Settings) -> Finding {
+    let directory = &settings.store.directory;
+    let shown = directory.display();
+    let Ok(found) = std::fs::metadata(directory) else {
+        return Finding::ok("directory", format!("{shown} does not exist yet; the first start creates it"));
+    };
+    if !found.is_dir() {
+        return Finding::refuse("directory", format!("{shown} is not a directory"));
+    }
+    let owned = rustix::fs::access(directory, rustix::fs::Access::WRITE_OK | rustix::fs::Access::EXEC_OK);
+    if owned.is_err() {
+        return Finding::refuse("directory", format!("{shown} is not writable by this user"));
+    }
+    let files = ["store.redb", "store.log"].map(|name| directory.join(name).exists());
+    match files {
+        [true, false] | [false, true] if settings.store.kind == StoreKind::Embedded => Finding::refuse(
+            "directory",
+            format!(
+                "{shown} contains only one of store.redb and store.log: restore both from the same backup"
+            ),
+        ),
+        _ if found.permissions().mode() & 0o077 != 0 => {
+            Finding::warn("directory", format!("{shown} is accessible to other users of this machine"))
+        }
+        _ => Finding::ok("directory", format!("{shown} is writable and private")),
+    }
+}
+
+fn space(settings: &Settings) -> Finding {
+    let reserve = settings.store.reserve;
+    if settings.store.kind != StoreKind::Embedded {
+        return Finding::ok("space", "no conversations are stored on this machine");
+    }
+    // A directory that does not exist yet will be on the file system of its nearest ancestor.
+    let place = settings.store.directory.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
+    let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
+    let Ok(found) = rustix::fs::statvfs(place) else {
+        return Finding::warn("space", "cannot read the free space");
+    };
+    let free = found.f_bavail.saturating_mul(found.f_frsize);
+    let shown = ByteSize(free >> 20 << 20);
+    if free < reserve.0 {
+        return Finding::warn("space", format!("{shown} free, less than store.reserve: sends are rejected"));
+    }
+    if free < reserve.0.saturating_mul(4) {
+        return Finding::warn("space", format!("{shown} free; sends will be rejected below {reserve}"));
+    }
+    Finding::ok("space", format!("{shown} free"))
+}
+
+/// Returns the addresses of the node that is running in this data directory, or `None` if no node is running
+/// there.
+pub(super) fn running(directory: &Path) -> Option<Addresses> {
+    addresses::read(directory).filter(|found| alive(found.pid))
+}
+
+fn alive(pid: u32) -> bool {
+    let pid = i32::try_from(pid).ok().and_then(rustix::process::Pid::from_raw);
+    pid.is_some_and(|pid| rustix::process::test_kill_process(pid).is_ok())
+}
+
+fn process(settings: &Settings, running: Option<&Addresses>) -> Finding {
+    match (running, addresses::read(&settings.store.directory)) {
+        (Some(found), _) => {
+            Finding::ok("process", format!("a node is running here as process {}: {}", found.pid, found.ops))
+        }
+        (None, Some(left)) => Finding::ok(
+            "process",
+            format!(
+                "no node is running here; process {} was killed, and the next start will clean up",
+                left.pid
+            ),
+        ),
+        (None, None) => Finding::ok("process", "no node is running here"),
+    }
+}
+
+fn ports(settings: &Settings, running: bool) -> Finding {
+    if running {
+        return Finding::ok("ports", "in use by the running node");
+    }
+    let taken: Vec<String> = settings
+        .listen
+        .all()
+        .iter()
+        .filter_map(|(name, listener)| {
+            let error = open(listener.address).err()?;
+            Some(format!("{name} {} ({error})", listener.address))
+        })
+        .collect();
+    if taken.is_empty() {
+        return Finding::ok("ports", "all four listen addresses are available");
+    }
+    Finding::refuse("ports", format!("cannot listen on: {}", taken.join(", ")))
+}
+
+/// Checks the storage for uploaded files.
+fn files(settings: &Settings) -> Finding {
+    match settings.files_at() {
+        FilesAt::Nowhere => Finding::warn("files", "file sharing is disabled: files.url is off"),
+        FilesAt::Store => Finding::ok("files", "files of up to 100 MiB are kept in the store"),
+        FilesAt::Bucket(name) => Finding::ok("files", format!("files are stored in the bucket {name}")),
+        FilesAt::Directory(path) => {
+            let shown = path.display();
+            // A missing directory will be created under its nearest existing ancestor.
+            let place = path.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
+            let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
+            let writable = rustix::fs::access(place, rustix::fs::Access::WRITE_OK).is_ok();
+            if !writable || !place.is_dir() {
+                return Finding::refuse("files", format!("cannot write files to {shown}"));
+            }
+            if settings.store.kind == StoreKind::Cassandra {
+                return Finding::warn(
+                    "files",
+                    format!("all nodes must share {shown}, or each file is available on only one node"),
+                );
+            }
+            Finding::ok("files", format!("files are stored in {shown}"))
+        }
+    }
+}
+
+fn certificates(settings: &Settings) -> Finding {
+    let mut wrong = Vec::new();
+    let mut good = 0;
+    for (name, listener) in settings.listen.all() {
+        let (Some(certificate), Some(key)) = (&listener.tls_certificate, &listener.tls_key) else { continue };
+        let opened = match settings.listen.peer_tls() {
+            Some(files) if name == "peer" => MutualTls::open(files).map(drop),
+            _ => Tls::open(name, certificate, key).map(drop),
+        };
+        match opened {
+            Ok(()) => good += 1,
+            Err(error) => wrong.push(format!("{name}: {error}")),
+        }
+    }
+    if wrong.is_empty() {
+        return Finding::ok("certificates", format!("{good} of 4 listeners have TLS"));
+    }
+    Finding::refuse("certificates", wrong.join(", "))
+}
+
+fn secrets(settings: &Settings) -> Finding {
+    let cassandra = &settings.store.cassandra;
+    let key = &settings.encryption.key_file;
+    let token = settings.encryption.vault.clone().map(|vault| vault.token_file);
+    let files = [&settings.cluster.secret_file, &cassandra.password_file, &cassandra.tls_key, key, &token];
+    let tls_keys = settings.listen.all().map(|(_, listener)| listener.tls_key.clone());
+    let files = files.into_iter().flatten().cloned().chain(tls_keys.into_iter().flatten());
+    let open = |file: &std::path::PathBuf| {
+        std::fs::metadata(file).is_ok_and(|found| found.permissions().mode() & 0o007 != 0)
+    };
+    let open: Vec<String> = files.filter(open).map(|file| file.display().to_string()).collect();
+    if open.is_empty() {
+        return Finding::ok("secrets", "no secret file is world-readable");
+    }
+    Finding::warn("secrets", format!("world-readable: {}", open.join(", ")))
+}
+
+/// Checks the limit on open files. Each connection needs a file descriptor, and the store and libraries need
+/// additional descriptors.
+fn open_files(settings: &Settings) -> Finding {
+    let files = OpenFileLimit::of(settings);
+    let severity = if files.suffice() { Severity::Ok } else { Severity::Warn };
+    Finding::new("open_files", severity, files.to_string())
+}

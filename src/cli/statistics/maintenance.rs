@@ -1,0 +1,139 @@
+//! `holdfast statistics status`, `check` and `rebuild`.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use clap::Args;
+use holdfast_runtime::SystemRuntime;
+use indicatif::ProgressBar;
+
+use crate::cli::remote::Node;
+use crate::cli::routing::progress;
+use crate::cli::{Remote, UsageError};
+use crate::exit::Exit;
+use crate::ops::statistics::{Activity, CheckPage, DateRange, Rebuild, Status};
+
+const STATUS: &str = "/statistics/status";
+const CHECK: &str = "/statistics/check";
+
+/// The interval at which the progress of a rebuild is polled.
+const POLL_EVERY: Duration = Duration::from_millis(250);
+/// How many times a failed request is retried in the middle of a command. `RETRY_AFTER` is the delay between
+/// attempts.
+const RETRIES: u32 = 5;
+const RETRY_AFTER: Duration = Duration::from_secs(2);
+/// A check ends after this many differences.
+const DIFFERENCES_MAX: usize = 100_000;
+
+pub(super) const CHECK_HELP: &str = "\
+Examples:
+  holdfast statistics check --from 2026-03-01 --to 2026-03-31
+  holdfast statistics check --from 2026-03-29 --to 2026-03-29 > differences.txt
+
+It prints one line per difference and changes nothing. `holdfast statistics rebuild` repairs the differences.
+Requires the role admin.";
+
+pub(super) const REBUILD_HELP: &str = "\
+Example:
+  holdfast statistics rebuild --from 2026-03-01 --to 2026-03-31
+
+The command waits until the cluster has finished. If you interrupt it, the rebuild continues, and
+`holdfast statistics status` shows its progress. Reports stay available. Requires the role admin.";
+
+/// Options of `check` and `rebuild`.
+#[derive(Debug, Args)]
+pub struct Options {
+    /// The first day, in UTC, such as 2026-03-01
+    #[arg(long, value_name = "DAY")]
+    from: String,
+    /// The last day, in UTC; at most 1,100 days in all
+    #[arg(long, value_name = "DAY")]
+    to: String,
+    #[command(flatten)]
+    node: Remote,
+}
+
+impl Options {
+    fn range(&self) -> Result<DateRange, UsageError> {
+        let range = DateRange { from: self.from.clone(), to: self.to.clone() };
+        range.days().map(|_| range).map_err(UsageError)
+    }
+}
+
+pub(super) async fn status(remote: &Remote) -> anyhow::Result<Exit> {
+    let status: Status = Node::of(remote)?.get(STATUS, &[]).await?;
+    match &status.as_of {
+        Some(as_of) => println!("Statistics are current as of {as_of}."),
+        None => println!("The maintenance task has not completed its first pass yet."),
+    }
+    let describe = |work: &Activity| format!("{} journals so far; {}", work.journals, work.activity);
+    if let Some(backfill) = &status.backfill {
+        println!("Backfill: {}.", describe(backfill));
+    }
+    for Rebuild { from, to, progress, .. } in &status.rebuilds {
+        println!("Rebuild of {from} to {to}: {}.", progress.as_ref().map_or("waiting".to_owned(), describe));
+    }
+    Ok(Exit::Stopped)
+}
+
+pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
+    let (DateRange { from, to }, node) = (options.range()?, Node::of(&options.node)?);
+    let bar = progress(None, "journals");
+    let mut printed = BTreeSet::new();
+    let mut page: CheckPage = node.get(CHECK, &[("from", &from), ("to", &to)]).await?;
+    loop {
+        show(&bar, &page.progress);
+        for difference in page.differences.into_iter().filter(|difference| printed.insert(difference.clone()))
+        {
+            bar.suspend(|| println!("{difference}"));
+        }
+        anyhow::ensure!(printed.len() < DIFFERENCES_MAX, "stopped after {} differences", printed.len());
+        let Some(cursor) = page.cursor else { break };
+        let query = [("from", from.as_str()), ("to", to.as_str()), ("cursor", cursor.as_str())];
+        page = with_retries(|| node.get(CHECK, &query)).await?;
+    }
+    drop(bar);
+    eprintln!("Journals checked: {}. Differences: {}.", page.progress.journals, printed.len());
+    Ok(if printed.is_empty() { Exit::Stopped } else { Exit::Failed })
+}
+
+pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
+    let range = options.range()?;
+    let node = Node::of(&options.node)?;
+    let requested: Rebuild = node.post("/statistics/rebuild", &range).await?;
+    let bar = progress(None, "journals");
+    let runtime = SystemRuntime::start();
+    loop {
+        let status: Status = with_retries(|| node.get(STATUS, &[])).await.context(
+            "the rebuild continues, but its progress is unknown; run `holdfast statistics status`",
+        )?;
+        let Some(rebuild) = status.rebuilds.into_iter().find(|rebuild| rebuild.id == requested.id) else {
+            break;
+        };
+        let waiting = Activity { journals: 0, activity: "waiting for the maintenance task".to_owned() };
+        show(&bar, &rebuild.progress.unwrap_or(waiting));
+        runtime.sleep(POLL_EVERY).await;
+    }
+    drop(bar);
+    println!("Rebuilt the statistics of {} to {}.", range.from, range.to);
+    Ok(Exit::Stopped)
+}
+
+fn show(bar: &ProgressBar, progress: &Activity) {
+    bar.set_position(progress.journals);
+    bar.set_message(format!("journals; {}", progress.activity));
+}
+
+/// Retries a failed request, so that a takeover or a node restart does not abort a long-running command.
+async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
+    request: impl Fn() -> F,
+) -> anyhow::Result<T> {
+    for _ in 0..RETRIES {
+        if let Ok(response) = request().await {
+            return Ok(response);
+        }
+        SystemRuntime::start().sleep(RETRY_AFTER).await;
+    }
+    request().await
+}

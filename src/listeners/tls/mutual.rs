@@ -1,0 +1,101 @@
+//! Mutual TLS between nodes. A node uses one certificate for both inbound and outbound connections, and
+//! verifies its peers against the configured CAs. A reload affects only new connections.
+
+use std::sync::Arc;
+use std::time::SystemTime;
+
+use holdfast_cluster::link::{DialerTls, Port};
+use parking_lot::Mutex;
+use rustls::pki_types::ServerName;
+use rustls::server::WebPkiClientVerifier;
+use rustls::{ClientConfig, RootCertStore, ServerConfig};
+
+use super::{ReloadableTls, TlsError, certificates, changed_at, ends, pair, problem, report_expiry};
+use crate::settings::PeerTls;
+
+/// The modification times of the certificate, the key and the CA file.
+type ModifiedTimes = [Option<SystemTime>; 3];
+
+/// A node's TLS configuration for inbound and outbound peer connections.
+#[derive(Debug)]
+pub struct MutualTls {
+    files: PeerTls,
+    seen: Mutex<ModifiedTimes>,
+    /// For inbound connections.
+    inward: Mutex<Arc<ServerConfig>>,
+    /// For outbound connections.
+    outward: Arc<DialerTls>,
+    /// The peer listener's port; `None` until the port is open. Each reload gives the port the new inbound
+    /// configuration.
+    port: Mutex<Option<Arc<Port>>>,
+}
+
+impl MutualTls {
+    /// Loads the files.
+    pub fn open(files: PeerTls) -> Result<Self, TlsError> {
+        let seen = Mutex::new(changed(&files));
+        let (inward, outward) = read(&files)?;
+        let name = files.name.clone().map(ServerName::try_from).transpose();
+        let name = name.map_err(|error| TlsError::Name(error.to_string()))?;
+        let outward = DialerTls::new(outward, name);
+        Ok(Self { files, seen, inward: Mutex::new(inward), outward, port: Mutex::default() })
+    }
+
+    /// The current configuration for inbound connections.
+    pub fn inward(&self) -> Arc<ServerConfig> {
+        self.inward.lock().clone()
+    }
+
+    /// The configuration for outbound connections. Every reload updates the returned value.
+    pub fn outward(&self) -> Arc<DialerTls> {
+        self.outward.clone()
+    }
+
+    /// Registers the peer port, so that every reload updates the port's TLS configuration.
+    pub fn serves(&self, port: Arc<Port>) {
+        port.replace_tls(self.inward());
+        *self.port.lock() = Some(port);
+    }
+}
+
+impl ReloadableTls for MutualTls {
+    fn reload(&self) -> Result<bool, TlsError> {
+        let now = changed(&self.files);
+        if *self.seen.lock() == now {
+            return Ok(false);
+        }
+        let (inward, outward) = read(&self.files)?;
+        *self.inward.lock() = inward.clone();
+        self.outward.replace(outward);
+        if let Some(port) = &*self.port.lock() {
+            port.replace_tls(inward);
+        }
+        *self.seen.lock() = now;
+        Ok(true)
+    }
+}
+
+fn changed(files: &PeerTls) -> ModifiedTimes {
+    [&files.certificate, &files.key, &files.ca].map(|file| changed_at(file))
+}
+
+fn read(files: &PeerTls) -> Result<(Arc<ServerConfig>, Arc<ClientConfig>), TlsError> {
+    let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+    let mut roots = RootCertStore::empty();
+    for authority in certificates(&files.ca)? {
+        roots.add(authority).map_err(|error| problem(&files.ca, &error))?;
+    }
+    let roots = Arc::new(roots);
+    let (chain, key) = pair(&files.certificate, &files.key)?;
+    let verifier = WebPkiClientVerifier::builder_with_provider(roots.clone(), provider.clone());
+    let verifier = verifier.build().map_err(|error| problem(&files.ca, &error))?;
+    let inward =
+        ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions()?;
+    let inward =
+        inward.with_client_cert_verifier(verifier).with_single_cert(chain.clone(), key.clone_key())?;
+    let outward = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+    let ends = ends(&chain);
+    let outward = outward.with_root_certificates(roots).with_client_auth_cert(chain, key)?;
+    report_expiry("peer", ends);
+    Ok((Arc::new(inward), Arc::new(outward)))
+}

@@ -1,0 +1,200 @@
+//! The routes behind `holdfast statistics status`, `check` and `rebuild`, for admins. They cover all units, and
+//! return only ids, configured names and times.
+
+use axum::body::Bytes;
+use axum::extract::State;
+use axum::http::{HeaderMap, StatusCode, Uri};
+use axum::routing::{get, post};
+use axum::{Json, Router};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use holdfast_api_types::time::{self, Moment};
+use holdfast_base::types::Time;
+use holdfast_statistics::maintenance::{self, Check, CheckError, Days, RebuildError, WalkProgress};
+use holdfast_statistics::progress;
+use holdfast_statistics::reports::{Day, Quarter};
+use serde::{Deserialize, Serialize};
+use tokio::sync::Semaphore;
+
+use super::admin::admin;
+use super::replay::{malformed, parameter};
+use super::trail::AuditTrail;
+use super::{Ops, Problem};
+use crate::logs::audit;
+
+/// The actions in audit lines.
+const STATUS: &str = "read the status of statistics";
+const CHECK: &str = "check statistics";
+const REBUILD: &str = "rebuild statistics";
+
+/// The most days of one check or rebuild.
+const DAYS_MAX: u32 = 1_100;
+
+/// The pages of checks that this node computes at once.
+static CHECKS: Semaphore = Semaphore::const_new(2);
+
+/// The response of `GET /statistics/status`.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Status {
+    /// `None` before the maintenance task's first pass.
+    pub as_of: Option<String>,
+    /// `None` unless it is running.
+    pub backfill: Option<Activity>,
+    /// The unfinished ones, in the order in which they run.
+    pub rebuilds: Vec<Rebuild>,
+}
+
+/// A rebuild that was requested.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Rebuild {
+    pub id: u64,
+    pub from: String,
+    pub to: String,
+    /// `None` until it starts.
+    pub progress: Option<Activity>,
+}
+
+/// How far a backfill, rebuild or check has come.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Activity {
+    /// How many journals were visited.
+    pub journals: u64,
+    /// For people to read.
+    pub activity: String,
+}
+
+impl From<WalkProgress> for Activity {
+    fn from(WalkProgress { journals, activity }: WalkProgress) -> Self {
+        Self { journals, activity }
+    }
+}
+
+/// The response of `GET /statistics/check`.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct CheckPage {
+    /// One sentence each. A later page may repeat one.
+    pub differences: Vec<String>,
+    pub progress: Activity,
+    /// `None` on the last page.
+    pub cursor: Option<String>,
+}
+
+/// UTC dates, both inclusive; the body of `POST /statistics/rebuild`.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DateRange {
+    pub from: String,
+    pub to: String,
+}
+
+impl DateRange {
+    /// The days, or what is wrong with the range.
+    pub fn days(&self) -> Result<Days, String> {
+        let day = |name: &str, text: &str| {
+            let start = time::parse(text).filter(|start| date(*start) == text);
+            let invalid = || format!("`{name}` must be a UTC date from 1970 on, such as 2026-03-01");
+            start.map(|start| Quarter::containing(start.0).day()).ok_or_else(invalid)
+        };
+        let first = day("from", &self.from)?;
+        let last = day("to", &self.to)?;
+        match last.0.checked_sub(first.0) {
+            None => Err("`to` must not be before `from`".to_owned()),
+            Some(DAYS_MAX..) => Err(format!("`from` and `to` must span at most {DAYS_MAX} days")),
+            Some(_) => Ok(Days { first, last }),
+        }
+    }
+}
+
+pub(super) fn routes() -> Router<Ops> {
+    Router::new()
+        .route("/statistics/status", get(status))
+        .route("/statistics/check", get(check))
+        .route("/statistics/rebuild", post(rebuild))
+}
+
+async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Status>, Problem> {
+    let rows = admin(&ops, &headers, STATUS)?.0.router.journals().rows();
+    let as_of = progress::status(&*rows).await.map_err(unavailable)?.as_of;
+    let backlog = maintenance::backlog(&*rows).await.map_err(unavailable)?;
+    let start = |day: Day| date(Time(day.quarter(0).start_millis()));
+    let rebuilds = backlog.rebuilds.into_iter().map(|rebuild| Rebuild {
+        id: rebuild.id,
+        from: start(rebuild.days.first),
+        to: start(rebuild.days.last),
+        progress: rebuild.progress.map(Activity::from),
+    });
+    Ok(Json(Status {
+        as_of: as_of.map(|at| Moment(at).to_string()),
+        backfill: backlog.backfill.map(Activity::from),
+        rebuilds: rebuilds.collect(),
+    }))
+}
+
+/// About a second of a check. Its position is in the cursor, so any node can continue it.
+async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<CheckPage>, Problem> {
+    let (inside, person) = admin(&ops, &headers, CHECK)?;
+    let source = inside.router.journals();
+    let [from, to] = ["from", "to"].map(|name| parameter(&uri, name).unwrap_or_default());
+    let range = DateRange { from, to };
+    let days = range.days().map_err(|why| malformed(&why))?;
+    let check = match parameter(&uri, "cursor") {
+        None => {
+            audit(&person.name, CHECK, &format!("{} to {}", range.from, range.to), "done");
+            Check::new(days)
+        }
+        Some(cursor) => URL_SAFE_NO_PAD
+            .decode(cursor)
+            .ok()
+            .and_then(|bytes| Check::resume(days, &bytes))
+            .ok_or_else(|| malformed("`cursor` must be that of the previous page, with the same dates"))?,
+    };
+    let _permit = CHECKS.try_acquire().map_err(|_| busy("other checks are running on this node"))?;
+    let page = check.page(source).await.map_err(|error| match error {
+        CheckError::Backfilling | CheckError::Rebuilding => {
+            Problem::new(StatusCode::CONFLICT, "conflict", error.to_string())
+        }
+        CheckError::Source(error) => unavailable(error),
+    })?;
+    Ok(Json(CheckPage {
+        differences: page.differences.iter().map(ToString::to_string).collect(),
+        progress: page.progress.into(),
+        cursor: page.next.map(|next| URL_SAFE_NO_PAD.encode(next.to_bytes())),
+    }))
+}
+
+/// Stores the request. The maintenance task performs it, on whichever node it runs.
+async fn rebuild(
+    State(ops): State<Ops>,
+    trail: AuditTrail,
+    headers: HeaderMap,
+    body: Bytes,
+) -> Result<(StatusCode, Json<Rebuild>), Problem> {
+    let (inside, person) = admin(&ops, &headers, REBUILD)?;
+    let rows = inside.router.journals().rows();
+    let range: DateRange = serde_json::from_slice(&body)
+        .map_err(|_| malformed("the body must be a JSON object with only the dates `from` and `to`"))?;
+    let days = range.days().map_err(|why| malformed(&why))?;
+    let request = async {
+        maintenance::request_rebuild(&*rows, &*ops.runtime, days).await.map_err(|error| match error {
+            RebuildError::TooMany => busy(&error.to_string()),
+            RebuildError::Read(_) | RebuildError::Write(_) => unavailable(error),
+        })
+    };
+    let DateRange { from, to } = range;
+    let event = trail.event(&person, "statistics_rebuild").object(format!("{from}/{to}"));
+    let id = trail.change(event, request, |id| format!("rebuild {id}")).await?;
+    audit(&person.name, REBUILD, &format!("{from} to {to}"), "done");
+    Ok((StatusCode::ACCEPTED, Json(Rebuild { id, from, to, progress: None })))
+}
+
+fn date(at: Time) -> String {
+    Moment(at).to_string().chars().take_while(|character| *character != 'T').collect()
+}
+
+fn busy(detail: &str) -> Problem {
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "busy", detail).retry(5)
+}
+
+fn unavailable(error: impl std::fmt::Display) -> Problem {
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", error.to_string()).retry(1)
+}

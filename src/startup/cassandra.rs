@@ -1,0 +1,246 @@
+//! Starts a node on Cassandra: waits for a connection, runs the preflight checks and joins the cluster.
+//! Startup fails only on errors that a retry cannot fix.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::bail;
+use holdfast_base::limits;
+use holdfast_cassandra::options::{Credentials, Options, Tls};
+use holdfast_cassandra::preflight::checks::QUORUM;
+use holdfast_cassandra::preflight::racks::Placement;
+use holdfast_cassandra::preflight::{self, ClusterConfig, Facts, Severity};
+use holdfast_cassandra::{Cassandra, Check, schema};
+use holdfast_encryption::rows::RowCipher;
+use holdfast_runtime::Runtime;
+use holdfast_shard::fence::CheckPace;
+use holdfast_store::rows::BoxFuture;
+use parking_lot::Mutex;
+use scylla::client::session::Session;
+
+use super::watch::{self, LastFindings};
+use super::{Running, cluster, figures, restore};
+use crate::assembly::Peering;
+use crate::encryption::{Keys, OpenStore, open_for_node};
+use crate::lifecycle::Lifecycle;
+use crate::ops::drill::store::FaultyStore;
+use crate::settings::Settings;
+
+/// The limit on write requests in flight when the cluster spans sites. It is higher because each request
+/// spends most of its time on the network.
+const WRITE_REQUESTS_ACROSS_SITES: usize = 32;
+
+/// What the settings expect of Cassandra's racks.
+pub(crate) fn placement(settings: &Settings) -> Placement {
+    let rack = settings.store.cassandra.rack.as_deref().or(settings.site());
+    Placement { rack: rack.map(str::to_owned), has_sites: settings.site().is_some() }
+}
+
+/// The connection options from the settings.
+#[must_use]
+pub fn options(settings: &Settings) -> Options {
+    let given = &settings.store.cassandra;
+    let datacenter = given.datacenter.clone().unwrap_or_default();
+    let user = given.username.clone().zip(settings.cassandra_password.clone());
+    let identity = given.tls_certificate.clone().zip(given.tls_key.clone());
+    let tls = given.tls_ca.clone().map(|ca| Tls { ca, identity, any_name: !given.tls_verify_host });
+    let mut options = Options::new(given.contact_points.0.clone(), &given.keyspace, &datacenter);
+    options.credentials = user.map(|(user, password)| Credentials { user, password });
+    options.tls = tls;
+    options.rack = placement(settings).rack;
+    if settings.site().is_some() {
+        options.write_requests = WRITE_REQUESTS_ACROSS_SITES;
+    }
+    options.connections_per_node = given.connections;
+    options.write_pace = Duration::from_millis(given.write_pace_ms);
+    options.request_timeout = Duration::from_millis(given.timeout_ms);
+    options.speculate_after = Duration::from_millis(given.speculative_ms);
+    options
+}
+
+/// What the preflight checks expect of the Cassandra cluster.
+#[must_use]
+pub fn cluster_config(settings: &Settings) -> ClusterConfig {
+    let given = &settings.store.cassandra;
+    ClusterConfig {
+        datacenter: given.datacenter.clone().unwrap_or_default(),
+        keyspace: given.keyspace.clone(),
+        shards: limits::SHARDS,
+        contact_points: given.contact_points.0.clone(),
+        allow_unsynced_commitlog: given.allow_unsynced_commitlog,
+    }
+}
+
+/// Why the preflight checks did not pass.
+enum PreflightError {
+    /// A permanent failure.
+    Refused(anyhow::Error),
+    /// A transient failure, which is retried.
+    Again(String),
+}
+
+/// Waits for Cassandra, then bootstraps or joins the cluster of nodes.
+pub(super) async fn start(
+    settings: &Settings,
+    runtime: &Arc<dyn Runtime>,
+    (lifecycle, peer): (&Lifecycle, Peering),
+) -> anyhow::Result<Running> {
+    let rejection = SchemaGate::default();
+    let check = rejection.check(&settings.store.cassandra.keyspace);
+    let store = Cassandra::open(runtime.clone(), options(settings), check);
+    let stats = store.stats();
+    holdfast_metrics::before_scrape(move || figures::cassandra(&stats));
+    let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
+    // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
+    // so they run later.
+    let mut facts = starting.wait_until_checked(&rejection, lifecycle, None).await?;
+    let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
+    let cipher = keys.as_ref().map(Keys::cipher);
+    if cipher.is_some() {
+        facts = starting.wait_until_checked(&rejection, lifecycle, cipher.as_ref()).await?;
+    }
+    let given = &settings.store.cassandra;
+    // Space fence checks at least as far apart as writes. Otherwise, every shard with rows in one write
+    // request would start its own check.
+    let apart = Duration::from_millis(given.look_pace_ms.max(given.write_pace_ms));
+    let fence_checks = CheckPace { apart, in_flight: given.looks_in_flight };
+    let rows = FaultyStore::around(direct.clone(), runtime.clone(), settings.node.drills);
+    let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
+    let join_within = Duration::from_millis(limits::JOIN_WITHIN);
+    let inputs =
+        cluster::Inputs { settings, runtime, rows: rows.clone(), lifecycle, peer, fence_checks, join_within };
+    let member = cluster::start(inputs).await?;
+    watch::note(&*direct, &facts).await;
+    let watching = watch::keep(
+        Arc::downgrade(&store),
+        cipher,
+        runtime.clone(),
+        facts.config,
+        placement(settings),
+        starting.last_findings,
+    );
+    runtime.spawn(Box::pin(watching));
+    let cluster::Member { router, outside, admin, stop, relay, isolated } = member;
+    let close = Box::new(move || close(store));
+    Ok(Running {
+        router,
+        outside,
+        rows,
+        keys,
+        decisions,
+        rewriter: None,
+        cluster: Some(admin),
+        isolated: Some(isolated),
+        relay: Some(relay),
+        stop,
+        close,
+    })
+}
+
+struct Starting<'a> {
+    settings: &'a Settings,
+    runtime: &'a Arc<dyn Runtime>,
+    store: &'a Arc<Cassandra>,
+    last_findings: LastFindings,
+}
+
+impl Starting<'_> {
+    /// Repeats the preflight checks until they pass or fail permanently.
+    async fn wait_until_checked(
+        &self,
+        rejection: &SchemaGate,
+        lifecycle: &Lifecycle,
+        cipher: Option<&RowCipher>,
+    ) -> anyhow::Result<Facts> {
+        let (mut pause, longest) = limits::START_AGAIN_MS;
+        loop {
+            self.wait_until_reachable(rejection, lifecycle).await?;
+            match self.checked(cipher).await {
+                Ok(facts) => return Ok(facts),
+                Err(PreflightError::Refused(error)) => return Err(error),
+                Err(PreflightError::Again(error)) => {
+                    tracing::warn!(%error, "the store is not ready; retrying");
+                    lifecycle.wait_for(Some(error));
+                }
+            }
+            self.runtime.sleep(Duration::from_millis(pause)).await;
+            pause = (pause * 2).min(longest);
+        }
+    }
+
+    /// Waits until Cassandra is reachable. Fails if its schema is unusable.
+    async fn wait_until_reachable(
+        &self,
+        rejection: &SchemaGate,
+        lifecycle: &Lifecycle,
+    ) -> anyhow::Result<()> {
+        loop {
+            let pause = self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0));
+            tokio::select! {
+                () = self.store.reachable() => return Ok(()),
+                () = pause => {}
+            }
+            if let Some(why) = rejection.why() {
+                bail!(why);
+            }
+            lifecycle
+                .wait_for(self.store.trouble().map(|trouble| format!("waiting for Cassandra: {trouble}")));
+        }
+    }
+
+    /// Runs the preflight checks.
+    async fn checked(&self, cipher: Option<&RowCipher>) -> Result<Facts, PreflightError> {
+        let session =
+            self.store.session().ok_or_else(|| PreflightError::Again("not connected to Cassandra".into()))?;
+        let checked = preflight::check(&session, self.runtime, cluster_config(self.settings), cipher).await;
+        let (facts, mut findings) = checked.map_err(|error| PreflightError::Again(error.to_string()))?;
+        findings.push(placement(self.settings).check(&session, &facts));
+        watch::log_findings(&self.last_findings, &findings);
+        let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
+        // A lost quorum may recover by itself. Every other failure needs an operator.
+        let refused: Vec<String> =
+            refused.filter(|finding| finding.code != QUORUM).map(ToString::to_string).collect();
+        if !refused.is_empty() {
+            let text = format!("the store failed its startup checks\n{}", refused.join("\n"));
+            return Err(PreflightError::Refused(anyhow::anyhow!(text)));
+        }
+        if let Some(error) = facts.read_errors.first() {
+            return Err(PreflightError::Again(error.clone()));
+        }
+        Ok(facts)
+    }
+}
+
+/// Why the schema is unusable, according to the latest check.
+#[derive(Clone, Debug, Default)]
+struct SchemaGate(Arc<Mutex<Option<String>>>);
+
+impl SchemaGate {
+    fn why(&self) -> Option<String> {
+        self.0.lock().clone()
+    }
+
+    /// The schema check that every new driver session must pass.
+    fn check(&self, keyspace: &str) -> Check {
+        let rejection = self.clone();
+        let keyspace = keyspace.to_owned();
+        Arc::new(move |session| Box::pin(rejection.clone().check_schema(session, keyspace.clone())))
+    }
+
+    async fn check_schema(self, session: Arc<Session>, keyspace: String) -> Result<(), String> {
+        let status = schema::status(&session, &keyspace).await.map_err(|error| error.to_string())?;
+        if status.is_usable() {
+            *self.0.lock() = None;
+            return Ok(());
+        }
+        let why = format!("keyspace {keyspace}: {status}");
+        *self.0.lock() = Some(why.clone());
+        Err(why)
+    }
+}
+
+/// There is nothing to wait for, because in-flight requests ended with the shards.
+fn close(store: Arc<Cassandra>) -> BoxFuture<()> {
+    store.close();
+    Box::pin(std::future::ready(()))
+}

@@ -1,0 +1,183 @@
+//! Cluster administration: the status report, and promoting, draining and removing nodes. An operation that
+//! would leave a shard without an owner, or remove a running node, is rejected, and the error says why.
+
+mod plan;
+mod report;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_base::limits;
+use holdfast_cluster::link::{Links, Port};
+use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Rejection};
+use holdfast_cluster::{Cluster, MemberError, ProposeError};
+use holdfast_runtime::Runtime;
+use holdfast_shard::generation;
+use holdfast_shard::membership::HealthWatch;
+use holdfast_shard::takeovers::TakeoverLog;
+use holdfast_shard_api::BoxFuture;
+use holdfast_store::rows::{self, Rows, WriteRejection};
+
+use super::figures;
+use crate::ops::cluster::{Act, ClusterAdmin, Health, OperationError, Report, Store};
+
+const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
+/// The longest wait for the test read.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
+/// What to do while Cassandra is unavailable.
+const RUNBOOK: &str = "docs/runbook/alerts.md#holdfaststoreaway";
+
+/// Implements [`ClusterAdmin`] for a member of the Raft cluster.
+#[derive(Clone)]
+pub(super) struct RaftAdmin {
+    pub name: String,
+    pub keyspace: String,
+    pub cluster: Cluster,
+    pub links: Arc<Links>,
+    pub port: Arc<Port>,
+    pub takeover_log: Arc<TakeoverLog>,
+    pub health: HealthWatch,
+    pub rows: Arc<dyn Rows>,
+    pub runtime: Arc<dyn Runtime>,
+}
+
+impl ClusterAdmin for RaftAdmin {
+    fn report(&self) -> Report {
+        let links = self.links.states().into_iter();
+        let links = links.map(|(peer, state)| (peer.name.to_string(), figures::word(state))).collect();
+        let view = report::NodeView {
+            node: self.cluster.name(),
+            at: self.runtime.now(),
+            map: &self.cluster.map().map,
+            status: self.cluster.status(),
+            edges: self.port.edges(),
+            links,
+        };
+        let report = report::build(view, &self.takeover_log.entries());
+        Report { cluster: self.name.clone(), store: Some(self.store()), ..report }
+    }
+
+    fn probe(&self) -> BoxFuture<Report> {
+        let admin = self.clone();
+        Box::pin(async move {
+            let read = tokio::select! {
+                read = generation::stored(&*admin.rows) => read.map_err(|error| error.to_string()),
+                () = admin.runtime.sleep(PROBE_TIMEOUT) => Err(format!("no response within {PROBE_TIMEOUT:?}")),
+            };
+            let mut store = admin.store();
+            match read {
+                Ok(row) => store.replication = row.and_then(|row| row.replication),
+                Err(error) => {
+                    tracing::debug!(error, "a test read of Cassandra failed");
+                    store.error = Some(format!("a test read of Cassandra failed (see {RUNBOOK})"));
+                }
+            }
+            let health = admin.health.reports().await;
+            let mut report = Report { store: Some(store), ..admin.report() };
+            for node in &mut report.nodes {
+                node.health = health.get(&node.name).map(|health| Health {
+                    store_ms: health.store_ms,
+                    stall_ms: health.stall_ms,
+                    slow: health.is_withdrawing,
+                });
+            }
+            report
+        })
+    }
+
+    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>> {
+        let admin = self.clone();
+        let node = NodeName::from(node);
+        Box::pin(async move {
+            let map = admin.cluster.map().map.clone();
+            match act {
+                Act::Promote => admin.promote(&node).await,
+                Act::Drain => admin.propose_if_needed(plan::drain(&map, &node)?).await,
+                Act::Undrain => admin.propose_if_needed(plan::undrain(&map, &node)?).await,
+                Act::Remove => admin.remove(&node).await,
+            }
+        })
+    }
+}
+
+impl RaftAdmin {
+    fn store(&self) -> Store {
+        let error = self.rows.admits().map(|why| match why {
+            WriteRejection::Busy => format!("Cassandra is unreachable or overloaded (see {RUNBOOK})"),
+            WriteRejection::Full | WriteRejection::Closing => why.to_string(),
+        });
+        Store { keyspace: self.keyspace.clone(), replication: None, error }
+    }
+
+    async fn promote(&self, node: &NodeName) -> Result<bool, OperationError> {
+        let status = self.cluster.status();
+        if status.voters.contains(node) {
+            return Ok(false);
+        }
+        if !status.learners.contains(node) {
+            return Err(OperationError::NoSuchNode);
+        }
+        membership_result(self.cluster.promote(node, TIMEOUT).await)
+    }
+
+    async fn remove(&self, node: &NodeName) -> Result<bool, OperationError> {
+        let map = self.cluster.map().map.clone();
+        let status = self.cluster.status();
+        let is_member = status.voters.contains(node) || status.learners.contains(node);
+        let removal = plan::remove(&map, (self.cluster.name(), node), is_member)?;
+        if let Some(incarnation) = removal.fence {
+            self.fence(map.generation(), incarnation).await?;
+        }
+        if is_member {
+            membership_result(self.cluster.remove(node, TIMEOUT).await)?;
+        }
+        if removal.forget {
+            self.propose(Command::Forget { node: node.clone() }).await?;
+        }
+        Ok(true)
+    }
+
+    /// Fences an incarnation, so that it can be removed from the ownership map. A takeover normally
+    /// stores the fence, but evicting an incarnation without shards causes no takeover.
+    async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), OperationError> {
+        let key = rows::FenceKey { generation, number: incarnation.0 };
+        let stored = self.rows.fence(key).await;
+        stored.map_err(|error| {
+            OperationError::Unknown(format!("the outcome of its fence write is unknown: {error}"))
+        })?;
+        self.propose(Command::Fenced { incarnation }).await.map(drop)
+    }
+
+    async fn propose_if_needed(&self, command: Option<Command>) -> Result<bool, OperationError> {
+        match command {
+            Some(command) => self.propose(command).await,
+            None => Ok(false),
+        }
+    }
+
+    async fn propose(&self, command: Command) -> Result<bool, OperationError> {
+        match self.cluster.propose(command, TIMEOUT).await {
+            Ok(answer) => Ok(answer != Answer::Unchanged),
+            // The map has changed since the plan was made.
+            Err(ProposeError::Rejected(Rejection::NotGone)) => {
+                Err(not_now("the node has rejoined in the meantime"))
+            }
+            Err(ProposeError::Rejected(rejection)) => Err(not_now(&rejection.to_string())),
+            Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
+            Err(error @ ProposeError::Unknown) => Err(OperationError::Unknown(error.to_string())),
+        }
+    }
+}
+
+fn not_now(reason: &str) -> OperationError {
+    OperationError::NotNow(reason.to_owned())
+}
+
+fn membership_result(result: Result<(), MemberError>) -> Result<bool, OperationError> {
+    result.map(|()| true).map_err(|error| match error {
+        MemberError::Impossible(_) | MemberError::NoLeader => not_now(&error.to_string()),
+        MemberError::Unknown => OperationError::Unknown(error.to_string()),
+    })
+}

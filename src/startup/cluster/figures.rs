@@ -1,0 +1,104 @@
+//! Copies the cluster's counters into the metrics before each scrape.
+
+use std::sync::Arc;
+
+use holdfast_cluster::Cluster;
+use holdfast_cluster::detector::Detector;
+use holdfast_cluster::link::{LinkCounters, LinkFigures, LinkState, Links, Port};
+use holdfast_cluster::ownership::{Map, NodeName, State};
+use holdfast_shard::router::CenterSource as _;
+use holdfast_shard::router::edge::EdgeView;
+
+/// Copies the Raft, failure detector and link counters.
+pub(super) fn copy(cluster: &Cluster, detector: &Arc<Detector>, links: &Arc<Links>, counters: &LinkCounters) {
+    let into = holdfast_metrics::cluster();
+    let status = cluster.status();
+    wires(links, counters);
+    into.term.set(whole(status.term));
+    into.leads.set(i64::from(status.leads));
+    into.votes.set(i64::from(status.votes));
+    voters(&cluster.map().map, &status.voters);
+    into.applied.set(whole(status.applied));
+    let outcomes = [
+        ("answered", status.proposals_answered),
+        ("refused", status.proposals_refused),
+        ("unknown", status.proposals_unknown),
+        ("unsent", status.proposals_unsent),
+        ("busy", status.proposals_busy),
+    ];
+    for (outcome, count) in outcomes {
+        into.proposals.with_label_values(&[outcome]).set(whole(count));
+    }
+    into.nodes_up.set(whole(cluster.map().map.in_state(State::Up).count() as u64));
+    let found = detector.figures();
+    into.longest_gap.set(whole(u64::try_from(found.longest_gap.as_micros()).unwrap_or(u64::MAX)));
+    into.longest_stall.set(whole(u64::try_from(found.longest_stall.as_micros()).unwrap_or(u64::MAX)));
+    into.suspect_after.set(whole(u64::try_from(found.suspect_after.as_millis()).unwrap_or(u64::MAX)));
+}
+
+/// Counts the voters that are up and down.
+fn voters(map: &Map, voters: &[NodeName]) {
+    let state = |name: &NodeName| map.nodes().get(name).and_then(|node| map.state(node.incarnation));
+    let is_up = |name: &&NodeName| matches!(state(name), Some(State::Up | State::Draining));
+    let up = voters.iter().filter(is_up).count();
+    for (state, count) in [("up", up), ("down", voters.len() - up)] {
+        holdfast_metrics::cluster().voters.with_label_values(&[state]).set(whole(count as u64));
+    }
+}
+
+/// Copies the link states and handshake counters of a node or an edge.
+pub(in crate::startup) fn wires(links: &Links, counters: &LinkCounters) {
+    hellos(&counters.figures());
+    let states = links.states();
+    for (state, name) in STATES {
+        let count = states.iter().filter(|(_, found)| *found == state).count();
+        holdfast_metrics::cluster().links.with_label_values(&[name]).set(whole(count as u64));
+    }
+}
+
+/// Copies the number of connected edges.
+pub(super) fn edges(port: &Port) {
+    holdfast_metrics::cluster().edges.set(whole(port.edges() as u64));
+}
+
+/// Copies an edge's view of the cluster.
+pub(in crate::startup) fn record_edge(edge_view: &Arc<EdgeView>) {
+    holdfast_metrics::cluster().nodes_heard.set(whole(edge_view.count() as u64));
+    holdfast_metrics::process().config_version.set(whole(edge_view.center().version));
+}
+
+/// Copies the outcomes of inbound and outbound handshakes.
+fn hellos(found: &LinkFigures) {
+    let outcomes = [
+        ("welcomed", found.welcomed),
+        ("secret", found.refused_secret),
+        ("named", found.refused_named),
+        ("tls", found.refused_tls),
+        ("broken", found.broken_hellos),
+        ("crowded_out", found.crowded_out),
+        ("dialed", found.dialed),
+        ("refused_there", found.hellos_refused),
+        ("failed_there", found.dials_failed),
+    ];
+    for (outcome, count) in outcomes {
+        holdfast_metrics::cluster().hellos.with_label_values(&[outcome]).set(whole(count));
+    }
+}
+
+const STATES: [(LinkState, &str); 6] = [
+    (LinkState::Connected, "connected"),
+    (LinkState::Resetting, "resetting"),
+    (LinkState::Refused, "refused"),
+    (LinkState::Unreachable, "unreachable"),
+    (LinkState::Silent, "silent"),
+    (LinkState::TurnedAway, "turned_away"),
+];
+
+/// The metric label of a link state.
+pub(super) fn word(state: LinkState) -> &'static str {
+    STATES.iter().find(|(found, _)| *found == state).map_or("", |(_, name)| name)
+}
+
+fn whole(number: u64) -> i64 {
+    i64::try_from(number).unwrap_or(i64::MAX)
+}

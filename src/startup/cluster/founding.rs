@@ -1,0 +1,346 @@
+//! Brings a node into its cluster: it resumes from its Raft log, joins through the seed addresses, or
+//! bootstraps a new generation (protocol trace F8). A node with seeds bootstraps only with `cluster.found =
+//! "once"`.
+//!
+//! The store's cluster row decides which node bootstraps. A bootstrapping node claims a generation, fences
+//! all earlier ones and initializes its Raft log. It then marks the generation as finished in the row, and
+//! only after that admits other nodes.
+//!
+//! A generation whose bootstrap is unfinished therefore has no other members. A node that finds the row
+//! unchanged after a full join attempt claims the next generation. If several nodes compete, only one
+//! finishes its bootstrap. Once a bootstrap has finished, nodes with empty directories wait to join that
+//! cluster.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context as _, bail};
+use holdfast_base::limits;
+use holdfast_cluster::transport::Peer;
+use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
+use holdfast_runtime::Runtime;
+use holdfast_shard::generation::{self, GenerationError};
+use holdfast_shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster_node};
+use holdfast_store::cluster_rows::Cluster as Row;
+use holdfast_store::rows::Rows;
+
+use super::transport::{Pipes, RaftTransport};
+use crate::lifecycle::Lifecycle;
+use crate::settings::{Found, Settings};
+use crate::startup::unprepared::check_before_bootstrap;
+
+/// Retries of the configuration read at startup, which take about a minute. They are bounded because a
+/// configuration that cannot be decoded gives the same error as an unavailable store.
+const CONFIG_RETRIES: u32 = 15;
+
+/// This node's latest view of the cluster row.
+pub(super) struct Stored {
+    /// The row as last read or written.
+    pub row: Row,
+    /// Whether this process claimed the row's generation.
+    pub taken: bool,
+}
+
+/// What is needed to open the local Raft member.
+pub(super) struct Log<'a> {
+    pub directory: PathBuf,
+    pub config: Config,
+    pub transport: Arc<RaftTransport>,
+    pub pipes: &'a Pipes,
+}
+
+impl Log<'_> {
+    async fn open(&self) -> Result<Cluster, OpenError> {
+        let directory = self.directory.clone();
+        let config = self.config.clone();
+        let transport = self.transport.clone();
+        self.pipes.apart().run(async move { Cluster::open(&directory, config, transport).await }).await
+    }
+}
+
+/// The inputs for joining or bootstrapping.
+pub(super) struct Founding<'a> {
+    pub settings: &'a Settings,
+    /// The advertised peer address.
+    pub address: &'a str,
+    pub lifecycle: &'a Lifecycle,
+    pub runtime: &'a Arc<dyn Runtime>,
+    pub rows: Arc<dyn Rows>,
+    /// The timeout of a join attempt, which is also the time a bootstrapping node has to finish.
+    pub within: Duration,
+}
+
+impl Founding<'_> {
+    /// Reads the cluster row. If there is none, claims the first generation if allowed, or waits for another
+    /// node to do so.
+    pub async fn stored(&self) -> anyhow::Result<Stored> {
+        loop {
+            if let Some(row) = self.row().await? {
+                return Ok(Stored { row, taken: false });
+            }
+            if !self.may_bootstrap() {
+                self.wait_for("waiting for another node to bootstrap the cluster".to_owned());
+            } else if let Some(row) = self.begin_after(None).await? {
+                return Ok(Stored { row, taken: true });
+            }
+            self.pause().await;
+        }
+    }
+
+    /// Joins or bootstraps the cluster. Returns once the ownership map is known.
+    pub async fn enter(&self, mut stored: Stored, log: &Log<'_>) -> anyhow::Result<Cluster> {
+        let pipes = log.pipes;
+        loop {
+            let cluster = log.open().await.context("cannot start Raft")?;
+            let is_new = cluster.status().voters.is_empty();
+            if is_new && !stored.taken && self.settings.cluster.join.is_empty() {
+                stored = Stored { row: self.begin().await?, taken: true };
+            }
+            let is_in = if is_new && stored.taken {
+                self.found(&cluster, &mut stored).await?
+            } else {
+                self.join(&cluster, &mut stored, pipes).await?
+            };
+            if is_in {
+                pipes.serves(cluster.clone());
+                return Ok(cluster);
+            }
+            pipes.stop_serving();
+            cluster.forget().await?;
+            self.pause().await;
+        }
+    }
+
+    /// Starts the shards, and retries with backoff while the configuration cannot be read.
+    pub async fn start_shards(
+        &self,
+        ports: Ports,
+        identity: NodeIdentity,
+    ) -> Result<ClusterNode, StartError> {
+        let (mut backoff, longest) = limits::START_AGAIN_MS;
+        let mut retries = 0;
+        loop {
+            match start_cluster_node(
+                (self.runtime.clone(), self.rows.clone()),
+                ports.clone(),
+                identity.clone(),
+            )
+            .await
+            {
+                Err(error @ StartError::Config(_)) if retries < CONFIG_RETRIES => {
+                    self.wait_for(error.to_string())
+                }
+                started => {
+                    self.lifecycle.wait_for(None);
+                    return started;
+                }
+            }
+            self.runtime.sleep(Duration::from_millis(backoff)).await;
+            backoff = (backoff * 2).min(longest);
+            retries += 1;
+        }
+    }
+
+    /// Initializes Raft and finishes the generation. Returns `false` if another node has superseded it.
+    async fn found(&self, cluster: &Cluster, stored: &mut Stored) -> anyhow::Result<bool> {
+        while let Err(error) = check_before_bootstrap(self.settings, &**self.runtime, &*self.rows).await {
+            self.wait_for(format!("{error:#}"));
+            self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.1)).await;
+        }
+        let generation = stored.row.generation;
+        cluster.bootstrap(generation, limits::SHARDS, Duration::from_millis(limits::FOUND_WITHIN)).await?;
+        let is_in = self.is_active(generation, stored).await?;
+        if is_in {
+            tracing::info!(generation, "this node bootstrapped the cluster");
+        }
+        Ok(is_in)
+    }
+
+    /// Resumes membership or joins. Returns `false` if the node must start over with the updated `stored`.
+    async fn join(&self, cluster: &Cluster, stored: &mut Stored, pipes: &Pipes) -> anyhow::Result<bool> {
+        let voters = cluster.status().voters;
+        let votes_alone = voters == [cluster.name().clone()];
+        // If this node is the only voter, its bootstrap may have been interrupted. It must admit no peers
+        // until the generation is marked as finished.
+        if !votes_alone {
+            pipes.serves(cluster.clone());
+        }
+        // The map on disk is enough to start, unless the cluster may have been replaced after losing its
+        // majority.
+        let knows_map = votes_alone || !voters.is_empty() && !self.bootstraps_once();
+        let via = self.settings.cluster.join.0.iter().filter(|address| *address != self.address);
+        let via: Vec<Peer> = via.map(|address| Peer { name: None, address: address.clone() }).collect();
+        let mut changed = cluster.changed();
+        loop {
+            let joined = tokio::select! {
+                biased;
+                _ = changed.wait_for(|_| cluster.map().map.is_founded()), if knows_map => Ok(()),
+                joined = cluster.join(&via, self.join_timeout(&stored.row)) => joined,
+            };
+            match joined {
+                Ok(()) => return self.is_active(cluster.map().map.generation(), stored).await,
+                Err(JoinError::NobodyAnswered(why)) => {
+                    if let Some(is_in) = self.handle_join_timeout(cluster, stored, &why).await? {
+                        return Ok(is_in);
+                    }
+                }
+                // A cluster admitted this node, but was replaced before the node received the Raft log.
+                Err(JoinError::OtherCluster) if self.bootstraps_once() => return Ok(false),
+                Err(error) => return Err(error.into()),
+            }
+            self.pause().await;
+        }
+    }
+
+    /// Handles a join attempt that got no response. Returns `None` to try again.
+    async fn handle_join_timeout(
+        &self,
+        cluster: &Cluster,
+        stored: &mut Stored,
+        why: &str,
+    ) -> anyhow::Result<Option<bool>> {
+        if self.preempt_stalled_bootstrap(stored).await? {
+            return Ok(Some(false));
+        }
+        let status = cluster.status();
+        let view = cluster.map();
+        let is_obsolete = if view.map.is_founded() {
+            !self.is_active(view.map.generation(), stored).await?
+        } else {
+            // Detects that this node crashed during a bootstrap, before it wrote the generation to the Raft
+            // log. No peer was admitted, so the log can be discarded.
+            status.voters == [cluster.name().clone()] && status.applied == status.last_log
+        };
+        if is_obsolete {
+            return Ok(Some(false));
+        }
+        self.wait_for(self.waiting_message(&stored.row, why));
+        Ok(None)
+    }
+
+    /// Whether `generation` is current in the store. Also marks a newly bootstrapped generation as finished.
+    async fn is_active(&self, generation: u32, stored: &mut Stored) -> anyhow::Result<bool> {
+        let is_in = loop {
+            if let Some(is_current) =
+                self.retryable(generation::is_active(&*self.rows, generation).await).await?
+            {
+                break is_current;
+            }
+        };
+        if is_in {
+            return Ok(true);
+        }
+        let row = self.row().await?.unwrap_or_else(|| stored.row.clone());
+        // This node's claim remains valid only while the row is unchanged.
+        *stored = Stored { taken: stored.taken && row == stored.row, row };
+        if self.bootstraps_once() {
+            tracing::warn!(generation, "discarding the Raft log of an obsolete generation");
+            return Ok(false);
+        }
+        bail!(
+            "this node's Raft log belongs to generation {generation}, which generation {} has fenced: \
+             another cluster was bootstrapped on this store. Empty {} and start the node with --join and \
+             the address of a running node",
+            stored.row.generation,
+            self.settings.store.directory.join("raft").display()
+        );
+    }
+
+    /// Claims the next generation if the latest is unfinished and did not change during the join attempt.
+    async fn preempt_stalled_bootstrap(&self, stored: &mut Stored) -> anyhow::Result<bool> {
+        let Some(row) = self.row().await? else { return Ok(false) };
+        let is_abandoned = self.may_bootstrap() && row.is_begun_only() && row == stored.row;
+        let taken = if is_abandoned { self.begin_after(Some(&row)).await? } else { None };
+        *stored = Stored { taken: taken.is_some(), row: taken.unwrap_or(row) };
+        Ok(stored.taken)
+    }
+
+    /// The timeout of a join attempt, which grows with each failed bootstrap. Otherwise nodes with slow disks
+    /// could preempt each other forever.
+    fn join_timeout(&self, row: &Row) -> Duration {
+        self.within * row.generation.saturating_sub(row.fenced_below).clamp(1, limits::FOUNDERS_WAITED_FOR)
+    }
+
+    fn waiting_message(&self, row: &Row, why: &str) -> String {
+        let generation = row.generation;
+        if row.is_begun_only() {
+            return format!("waiting for the node that bootstraps generation {generation}: {why}");
+        }
+        let lost = if self.bootstraps_once() {
+            format!(
+                ". It will not bootstrap a new one. Only if the Raft directories of all nodes are \
+                 permanently lost, run: holdfast cluster refound {generation}"
+            )
+        } else {
+            String::new()
+        };
+        format!("waiting for its cluster, generation {generation}: {why}{lost}")
+    }
+
+    fn bootstraps_once(&self) -> bool {
+        self.settings.cluster.found == Found::Once
+    }
+
+    /// Whether this node may bootstrap. A node with seed addresses may do so only if it is a designated
+    /// voter. Seed addresses point only to designated voters, so joining nodes could not discover a cluster
+    /// bootstrapped by any other node.
+    fn may_bootstrap(&self) -> bool {
+        let cluster = &self.settings.cluster;
+        let name = &self.settings.node.name;
+        let is_chosen = cluster.electorate.is_empty() || cluster.electorate.contains(name);
+        cluster.join.is_empty() || (self.bootstraps_once() && is_chosen)
+    }
+
+    /// A random cluster secret for the first generation.
+    fn secret(&self) -> [u8; 32] {
+        let drawn = [self.runtime.random().to_be_bytes(), self.runtime.random().to_be_bytes()].concat();
+        drawn.try_into().expect("two u128 values make 32 bytes")
+    }
+
+    async fn row(&self) -> anyhow::Result<Option<Row>> {
+        loop {
+            if let Some(row) = self.retryable(generation::stored(&*self.rows).await).await? {
+                return Ok(row);
+            }
+        }
+    }
+
+    async fn begin(&self) -> anyhow::Result<Row> {
+        loop {
+            let begun = generation::begin(&*self.rows, limits::SHARDS, self.secret()).await;
+            if let Some(row) = self.retryable(begun).await? {
+                return Ok(row);
+            }
+        }
+    }
+
+    async fn begin_after(&self, seen: Option<&Row>) -> anyhow::Result<Option<Row>> {
+        let begun = generation::begin_after(&*self.rows, seen, (limits::SHARDS, self.secret())).await;
+        // After an unknown outcome, the caller rereads the row.
+        Ok(self.retryable(begun).await?.flatten())
+    }
+
+    /// Turns a store error into a pause and `None`, so that the caller retries.
+    async fn retryable<T>(&self, result: Result<T, GenerationError>) -> anyhow::Result<Option<T>> {
+        match result {
+            Err(error @ GenerationError::Store(_)) => {
+                self.wait_for(error.to_string());
+                self.pause().await;
+                Ok(None)
+            }
+            result => Ok(Some(result?)),
+        }
+    }
+
+    fn wait_for(&self, what: String) {
+        if self.lifecycle.waits_for().as_ref() != Some(&what) {
+            tracing::warn!(error = what, "the node has not joined its cluster yet");
+        }
+        self.lifecycle.wait_for(Some(what));
+    }
+
+    async fn pause(&self) {
+        self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0)).await;
+    }
+}

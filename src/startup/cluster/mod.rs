@@ -1,0 +1,286 @@
+//! Assembles a cluster member from the peer port, links, Raft, the failure detector and the shards.
+
+mod admin;
+pub(super) mod figures;
+mod founding;
+#[cfg(test)]
+mod founding_tests;
+mod levels;
+mod ownership_log;
+pub(super) mod peers;
+mod sites;
+mod threads;
+#[cfg(test)]
+mod tls_tests;
+mod transport;
+mod watching;
+
+use std::net::{IpAddr, SocketAddr};
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use holdfast_api::auth::token::customers_key;
+use holdfast_base::limits;
+use holdfast_cluster::Cluster;
+use holdfast_cluster::detector::Detector;
+use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Port, Services};
+use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
+use holdfast_config::center;
+use holdfast_integrations::Outbound;
+use holdfast_runtime::Runtime;
+use holdfast_shard::fence::CheckPace;
+use holdfast_shard::membership::Isolated;
+use holdfast_shard::takeovers::TakeoverLog;
+use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
+use holdfast_shard_api::StaffRouter;
+use holdfast_store::rows::Rows;
+use secrecy::ExposeSecret as _;
+
+use self::admin::RaftAdmin;
+use self::founding::Founding;
+use self::ownership_log::RaftOwnershipLog;
+use self::peers::{ForEdges, LinkedPeers, LinkedRelay, PeerHandler};
+use self::threads::RaftThread;
+use self::transport::{Pipes, RaftTransport};
+use self::watching::Watcher;
+use super::{Stop, pods};
+use crate::assembly::Peering;
+use crate::lifecycle::Lifecycle;
+use crate::listeners::MutualTls;
+use crate::ops;
+use crate::settings::Settings;
+
+/// Below this much free space, the Raft log's disk counts as full.
+const DISK_FULL_BYTES: u64 = 16 << 20;
+
+/// The inputs of [`start`].
+pub(super) struct Inputs<'a> {
+    pub settings: &'a Settings,
+    pub runtime: &'a Arc<dyn Runtime>,
+    pub rows: Arc<dyn Rows>,
+    pub lifecycle: &'a Lifecycle,
+    /// The open peer port.
+    pub peer: Peering,
+    pub fence_checks: CheckPace,
+    /// The timeout of a join attempt.
+    pub join_within: Duration,
+}
+
+/// A running member.
+pub(super) struct Member {
+    pub router: Arc<dyn StaffRouter>,
+    pub outside: Arc<Outbound>,
+    /// The cluster operations of the admin API.
+    pub admin: Arc<dyn ops::ClusterAdmin>,
+    pub stop: Stop,
+    pub relay: LinkedRelay,
+    /// Whether this node is partitioned from the others.
+    pub isolated: Isolated,
+}
+
+/// The components of the peer network.
+struct PeerNetwork {
+    identity: Arc<Identity>,
+    dialer: Dialer,
+    links: Arc<Links>,
+    port: Arc<Port>,
+    served: Arc<PeerHandler>,
+    served_edges: Arc<PeerHandler>,
+    pipes: Arc<Pipes>,
+    detector: Arc<Detector>,
+    observed: Arc<watching::LinkObserver>,
+}
+
+/// Bootstraps or joins the cluster, and starts the shards.
+pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
+    let settings = inputs.settings;
+    let Peering { socket, tls } = inputs.peer;
+    let socket = socket.context("the node has no peer port")?;
+    let here = socket.local_addr().context("cannot read the address of the peer port")?;
+    let address = settings.cluster.advertise.clone().unwrap_or_else(|| here.to_string());
+    let lifecycle = inputs.lifecycle;
+    let runtime = inputs.runtime;
+    let rows = inputs.rows.clone();
+    let within = inputs.join_within;
+    let founding = Founding { settings, address: &address, lifecycle, runtime, rows, within };
+    let stored = founding.stored().await?;
+    let secret = stored.row.secret;
+    let apart = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
+    let wires = wires((settings, apart), &secret, tls.as_deref())?;
+    wires.port.serve(socket);
+    runtime.spawn(Box::pin(wires.detector.watch_workers()));
+    let directory: PathBuf = settings.store.directory.join("raft");
+    let config = raft_config(settings, &address);
+    let transport = Arc::new(RaftTransport::new(wires.dialer.clone(), inputs.runtime.clone()));
+    let log = founding::Log { directory, config, transport, pipes: &wires.pipes };
+    let cluster = founding.enter(stored, &log).await?;
+    inputs.lifecycle.wait_for(None);
+
+    let edges = settings.cluster.pods.then(|| pods::begin(inputs.runtime, &cluster, settings));
+    let edges = edges.transpose()?;
+    let takeover_log = TakeoverLog::new(inputs.runtime.clone());
+    let has_sites = settings.site().is_some();
+    let watching = Watcher::new((inputs.runtime, &takeover_log), cluster.clone(), &wires, has_sites);
+    wires.observed.watched_by(watching.clone());
+    watching.start();
+    sites::start(inputs.runtime, &cluster, &wires.links, settings.round_trip());
+    export_metrics(&cluster, &wires, log.directory.clone());
+    let ownership_log = Arc::new(RaftOwnershipLog::new(cluster.clone(), wires.detector.clone()));
+    let peers = Arc::new(LinkedPeers::new(wires.links.clone(), settings.round_trip()));
+    let member = NodeIdentity {
+        shards: limits::SHARDS,
+        secret,
+        customers: customers_key(&secret),
+        me: me(settings, current_address(settings.cluster.ip, address.clone())),
+        fence_checks: inputs.fence_checks,
+    };
+    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::sign));
+    let ports =
+        Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
+    let many = founding.start_shards(ports.clone(), member).await?;
+    let admin = Arc::new(RaftAdmin {
+        name: settings.cluster.name.clone(),
+        keyspace: settings.store.cassandra.keyspace.clone(),
+        cluster: cluster.clone(),
+        links: wires.links.clone(),
+        port: wires.port.clone(),
+        takeover_log: ports.takeover_log,
+        health: many.health.clone(),
+        rows: inputs.rows.clone(),
+        runtime: inputs.runtime.clone(),
+    });
+    watching.levels.set_stored(many.router.journals().center().level);
+    wires.served.serves(many.serve.clone(), None);
+    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_key);
+    wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
+    let router = many.router.clone();
+    let isolated = many.isolated.clone();
+    let links = wires.links.clone();
+    let served = wires.served.clone();
+    let relay = LinkedRelay { me: settings.node.name.clone(), links, served, cluster: cluster.clone() };
+    let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
+    Ok(Member { router, outside, admin, stop, relay, isolated })
+}
+
+fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
+    // The metrics registry outlives the node. It gets a weak reference to the detector, so that the
+    // detector's thread can stop.
+    let counted = cluster.clone();
+    let detector = Arc::downgrade(&wires.detector);
+    let links = wires.links.clone();
+    let counters = wires.dialer.counters().clone();
+    let port = wires.port.clone();
+    holdfast_metrics::before_scrape(move || {
+        let Some(detector) = detector.upgrade() else { return };
+        figures::copy(&counted, &detector, &links, &counters);
+        figures::edges(&port);
+        if let Ok(space) = rustix::fs::statvfs(&directory) {
+            let free = space.f_bavail.saturating_mul(space.f_frsize);
+            holdfast_metrics::cluster().disk_full.set(i64::from(free < DISK_FULL_BYTES));
+        }
+    });
+}
+
+fn raft_config(settings: &Settings, address: &str) -> holdfast_cluster::Config {
+    let mut config = holdfast_cluster::Config::new(&settings.node.name, address);
+    config.voters = settings.cluster.voters;
+    config.electorate =
+        settings.cluster.electorate.iter().map(|name| NodeName::from(name.as_str())).collect();
+    config.timing = holdfast_cluster::Timing::for_round_trip(settings.round_trip().unwrap_or_default());
+    config
+}
+
+fn wires(
+    (settings, apart): (&Settings, Arc<RaftThread>),
+    stored: &[u8; 32],
+    tls: Option<&MutualTls>,
+) -> anyhow::Result<PeerNetwork> {
+    // Without a configured secret, derive one that only nodes with access to the store know.
+    let secret = match &settings.secret {
+        Some(secret) => secret.expose_secret().as_bytes().to_vec(),
+        None => [b"holdfast peer".as_slice(), stored].concat(),
+    };
+    let cluster = &settings.cluster.name;
+    let name = &settings.node.name;
+    let edges = settings.edge_secret.as_ref().map(|secret| secret.expose_secret().as_bytes());
+    let identity = match edges {
+        Some(edges) => Identity::with_edges(cluster, name, (&secret, edges))?,
+        None => Identity::new(cluster, name, &secret)?,
+    };
+    let counters = Arc::<LinkCounters>::default();
+    let dialer = Dialer::new(identity.clone(), tls.map(MutualTls::outward), counters.clone());
+    let detector =
+        Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
+    detector.set_round_trip(settings.round_trip().unwrap_or_default());
+    let served = Arc::<PeerHandler>::default();
+    let served_edges = Arc::<PeerHandler>::default();
+    let pipes = Arc::new(Pipes::new(apart));
+    let observed = Arc::<watching::LinkObserver>::default();
+    let tell = observed.clone();
+    let links = Links::new(dialer.clone(), Arc::new(move |peer, state| tell.changed(peer, state)));
+    let met = links.clone();
+    let meets = dialer.clone();
+    let services = Services {
+        calls: Some(served.clone()),
+        edges: edges.is_some().then(|| served_edges.clone() as Arc<dyn Handler>),
+        tunnels: edges.is_some().then(|| served.tunnels()),
+        pipes: Some(pipes.clone()),
+        met: Some(Arc::new(move |peer, at| {
+            meets.met(&peer.name, at);
+            met.nudge(&peer.name);
+        })),
+        beats: Some(detector.beats()),
+    };
+    let port = Port::new(identity.clone(), services, tls.map(MutualTls::inward), counters);
+    if let Some(tls) = tls {
+        tls.serves(port.clone());
+    }
+    Ok(PeerNetwork { identity, dialer, links, port, served, served_edges, pipes, detector, observed })
+}
+
+/// This incarnation's address, by IP if one is configured. Raft keeps the host name, so that nodes find each
+/// other even if all restart with new IPs.
+fn current_address(ip: Option<IpAddr>, address: String) -> String {
+    let port = address.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
+    ip.zip(port).map_or(address, |(ip, port)| SocketAddr::new(ip, port).to_string())
+}
+
+/// This node's join command.
+fn me(settings: &Settings, peer: String) -> Join {
+    let listen = &settings.listen;
+    let listeners = [("public", &listen.public), ("staff", &listen.staff), ("ops", &listen.ops)];
+    let listeners = listeners.map(|(name, listener)| (name.to_owned(), listener.address.to_string()));
+    Join {
+        node: NodeName::from(settings.node.name.as_str()),
+        addresses: Addresses { peer, listeners: listeners.into() },
+        zone: settings.node.zone.clone(),
+        level: center::level::NEWEST,
+        nonce: Nonce(0),
+    }
+}
+
+/// Hands over the shards and leadership, then disconnects.
+async fn stop(many: ClusterNode, wires: PeerNetwork, cluster: Cluster, deadline: Duration) {
+    many.stop(deadline).await;
+    watching::hand_over_leadership(&cluster).await;
+    wires.detector.stop();
+    wires.links.stop().await;
+    wires.port.stop().await;
+    cluster.stop().await;
+    wires.pipes.apart().stop();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn configured_ip_replaces_advertised_host_name() {
+        let name = "chat-0.peers:7083";
+        assert_eq!(current_address(None, name.to_owned()), name);
+        assert_eq!(current_address("10.244.1.7".parse().ok(), name.to_owned()), "10.244.1.7:7083");
+        assert_eq!(current_address("fd00::7".parse().ok(), name.to_owned()), "[fd00::7]:7083");
+    }
+}

@@ -1,0 +1,288 @@
+//! Carries the router's calls and event streams, and the messages of edges, over the peer links in both
+//! directions.
+
+use std::sync::{Arc, OnceLock, Weak};
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::future;
+use futures_util::stream::{BoxStream, StreamExt as _};
+use holdfast_api::policy::search::SearchPeers;
+use holdfast_api::routes::RouteState;
+use holdfast_api::{ApiState, Relay, answer_relayed};
+use holdfast_base::limits;
+use holdfast_cluster::Cluster;
+use holdfast_cluster::link::{
+    CallRejection, Handler, LinkState, Links, NotSent, PeerId, Push, Subscription, TunnelHandler,
+};
+use holdfast_runtime::{Runtime, mpsc};
+use holdfast_search::indexer::IndexPeers;
+use holdfast_shard::router::PeerServer;
+use holdfast_shard::router::edge::EdgeFeed;
+use holdfast_shard_api::BoxFuture;
+use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
+
+use crate::listeners::tunnel;
+use crate::startup::pods::Edges;
+
+/// A stream: the events that a router has subscribed to.
+const LANE: u16 = 1;
+/// A stream: the cluster updates for an edge.
+const FEED: u16 = 2;
+/// A stream with one item: a relayed CometD response. If long polls were relayed as calls, they would use up
+/// the call slots that messages need.
+const RELAY: u16 = 3;
+
+/// A call: an edge's heartbeat.
+const HERE: u16 = 4;
+/// A call: a search of this node's index, or a request for its state.
+const SEARCH: u16 = 370;
+/// A call: the list of this node's index files, or a part of one.
+const INDEX_COPY: u16 = 371;
+/// A call for measuring the round-trip time. Every release rejects it immediately.
+pub(super) const PING: u16 = 0;
+
+/// The rejection code for an unknown method, or a node that is still starting.
+const NOT_SERVED: u16 = 1;
+
+/// Implements the router's transport to other nodes over the peer links.
+pub(in crate::startup) struct LinkedPeers {
+    links: Arc<Links>,
+    round_trip: Option<Duration>,
+}
+
+impl LinkedPeers {
+    pub(in crate::startup) fn new(links: Arc<Links>, round_trip: Option<Duration>) -> Self {
+        Self { links, round_trip }
+    }
+}
+
+const fn number(method: Method) -> u16 {
+    match method {
+        Method::Call => 1,
+        Method::Note => 2,
+        Method::Up => 3,
+    }
+}
+
+const fn method(number: u16) -> Option<Method> {
+    match number {
+        1 => Some(Method::Call),
+        2 => Some(Method::Note),
+        3 => Some(Method::Up),
+        _ => None,
+    }
+}
+
+impl Peers for LinkedPeers {
+    fn call(
+        &self,
+        node: &str,
+        method: Method,
+        body: Bytes,
+        within: Duration,
+    ) -> BoxFuture<Result<Bytes, NoResponse>> {
+        let links = self.links.clone();
+        let node = node.to_owned();
+        Box::pin(async move { links.call(&node, number(method), body, within).await.map_err(|_| NoResponse) })
+    }
+
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        let opened = self.links.open(node, LANE, open).map_err(|_| NoResponse)?;
+        Ok(opened.into_stream().boxed())
+    }
+
+    fn round_trip(&self) -> Option<Duration> {
+        self.round_trip
+    }
+}
+
+impl SearchPeers for LinkedPeers {
+    fn connected(&self) -> Vec<String> {
+        let states = self.links.states().into_iter();
+        states
+            .filter(|(_, state)| *state == LinkState::Connected)
+            .map(|(peer, _)| peer.name.to_string())
+            .collect()
+    }
+
+    fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>> {
+        let links = self.links.clone();
+        let node = node.to_owned();
+        Box::pin(async move { links.call(&node, SEARCH, request, within).await.ok() })
+    }
+}
+
+struct LinkedIndexes {
+    links: Arc<Links>,
+    cluster: Cluster,
+    voters_only: bool,
+}
+
+impl IndexPeers for LinkedIndexes {
+    fn should_index(&self) -> bool {
+        !self.voters_only || self.cluster.status().votes
+    }
+
+    fn others(&self) -> Vec<String> {
+        self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
+    }
+
+    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>> {
+        let links = self.links.clone();
+        let node = node.to_owned();
+        Box::pin(async move {
+            links.call(&node, INDEX_COPY, Bytes::from(request), within).await.ok().map(Vec::from)
+        })
+    }
+}
+
+/// Relays CometD requests between nodes, and serves the file requests of edges.
+pub(in crate::startup) struct LinkedRelay {
+    pub(super) me: String,
+    pub(super) links: Arc<Links>,
+    pub(super) served: Arc<PeerHandler>,
+    pub(super) cluster: Cluster,
+}
+
+impl LinkedRelay {
+    pub(in crate::startup) fn index_peers(&self, voters_only: bool) -> Arc<dyn IndexPeers> {
+        Arc::new(LinkedIndexes { links: self.links.clone(), cluster: self.cluster.clone(), voters_only })
+    }
+
+    /// Enables inbound and outbound relaying.
+    pub(in crate::startup) fn connect(self, api: &Arc<ApiState>) {
+        // This cannot fail, because a node builds its API only once.
+        let _ = self.served.api.set(Arc::downgrade(api));
+        api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone(), None)));
+        RouteState::of(api).comet.relay_by(Box::new(self));
+    }
+}
+
+impl Relay for LinkedRelay {
+    fn me(&self) -> &str {
+        &self.me
+    }
+
+    fn others(&self) -> Vec<String> {
+        self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
+    }
+
+    fn ask(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>> {
+        let opened = self.links.open(node, RELAY, request);
+        Box::pin(async move { opened.ok()?.into_stream().boxed().next().await })
+    }
+}
+
+/// Subscribes to a node's edge feed.
+pub(in crate::startup) fn listen(
+    open: impl FnOnce(u16, Bytes) -> Result<Subscription, NotSent>,
+) -> Option<BoxStream<'static, Bytes>> {
+    open(FEED, Bytes::new()).ok().map(|feed| feed.into_stream().boxed())
+}
+
+/// Sends an edge's heartbeats to a node until the future is dropped.
+pub(in crate::startup) async fn send_heartbeats(links: &Links, node: &str, runtime: &dyn Runtime) {
+    loop {
+        let _ = links.call(node, HERE, Bytes::new(), Duration::from_millis(limits::EDGE_SILENT)).await;
+        runtime.sleep(Duration::from_millis(limits::EDGE_BEAT)).await;
+    }
+}
+
+/// Services available only to edges.
+pub(super) struct ForEdges {
+    pub(super) edge_feed: EdgeFeed,
+    /// Records their heartbeats, if pod monitoring is enabled.
+    pub(super) edges: Option<Arc<Edges>>,
+}
+
+/// Handles requests from other nodes or edges, once the shards have started.
+#[derive(Default)]
+pub(super) struct PeerHandler {
+    shards: OnceLock<(PeerServer, Option<ForEdges>)>,
+    /// Handles relayed requests. Never set for edges.
+    api: OnceLock<Weak<ApiState>>,
+}
+
+impl PeerHandler {
+    /// Starts serving. `for_edges` is set on the handler for edges.
+    pub(super) fn serves(&self, serve: PeerServer, for_edges: Option<ForEdges>) {
+        // This cannot fail, because a node starts its shards only once.
+        let _ = self.shards.set((serve, for_edges));
+    }
+
+    /// The handler for tunnels from edges.
+    pub(super) fn tunnels(self: &Arc<Self>) -> TunnelHandler {
+        let served = self.clone();
+        Arc::new(move |opened| {
+            let api = served.api.get().and_then(Weak::upgrade);
+            let routes = api.map(|api| (api.runtime.clone(), holdfast_api::files_of_edges(api)));
+            Box::pin(async move {
+                if let Some((runtime, routes)) = routes {
+                    tunnel::serve(opened, routes, runtime).await;
+                }
+            })
+        })
+    }
+
+    async fn relayed(&self, request: Bytes, down: mpsc::Sender<Bytes>) {
+        let Some(api) = self.api.get().and_then(Weak::upgrade) else { return };
+        if let Some(answer) = answer_relayed(&api, &request).await {
+            // The caller may have disconnected.
+            let _ = down.send(answer).await;
+        }
+    }
+}
+
+fn refused() -> CallRejection {
+    CallRejection { code: NOT_SERVED, body: Bytes::new() }
+}
+
+impl Handler for PeerHandler {
+    fn call(
+        &self,
+        from: PeerId,
+        number: u16,
+        body: Bytes,
+    ) -> future::BoxFuture<'_, Result<Bytes, CallRejection>> {
+        Box::pin(async move {
+            let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
+            if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {
+                edges.iter().for_each(|edges| edges.record_contact(&from.name));
+                return Ok(Bytes::new());
+            }
+            if number == SEARCH {
+                // `api` is never set in the handler for edges, so their searches are rejected.
+                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
+                return api.indexes.answer_peer(&*api.runtime, &body).await.ok_or_else(refused);
+            }
+            if number == INDEX_COPY {
+                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
+                return api.indexes.serve_copy(&body).await.ok_or_else(refused);
+            }
+            let method = method(number).ok_or_else(refused)?;
+            serve.call(&from.name, method, body).await.map_err(|NoResponse| refused())
+        })
+    }
+
+    fn stream(&self, from: PeerId, number: u16, body: Bytes, mut push: Push) -> future::BoxFuture<'_, u16> {
+        Box::pin(async move {
+            let (down, mut downs) = mpsc::channel(limits::LANE_DOWNS);
+            let feed: future::BoxFuture<'_, ()> = match (self.shards.get(), number) {
+                (Some((serve, _)), LANE) => Box::pin(serve.stream(&from.name, body, down)),
+                (Some((_, Some(edges))), FEED) => Box::pin(edges.edge_feed.serve(down)),
+                (Some(_), RELAY) => Box::pin(self.relayed(body, down)),
+                _ => return NOT_SERVED,
+            };
+            let pump = async move {
+                let mut reads = true;
+                while reads && let Some(item) = downs.recv().await {
+                    reads = push.send(item).await.is_ok();
+                }
+            };
+            // Forward the items that are still queued when the feed ends.
+            futures_util::future::join(feed, pump).await;
+            0
+        })
+    }
+}

@@ -1,0 +1,107 @@
+//! An edge process, which has only the public and ops listeners. It has no store, shards or Raft vote. It can
+//! sign only customer tokens, with a key that it receives from the nodes and keeps in memory.
+
+mod files;
+mod listening;
+#[cfg(test)]
+pub(super) mod tests;
+
+use std::sync::Arc;
+
+use anyhow::Context as _;
+use holdfast_api::ApiState;
+use holdfast_api::auth::token::Signer;
+use holdfast_cluster::link::{Dialer, Identity, LinkCounters, Links};
+use holdfast_runtime::Runtime;
+use holdfast_shard::router::edge::EdgeView;
+use holdfast_shard::start_edge;
+use holdfast_shard_api::BoxFuture;
+use secrecy::ExposeSecret as _;
+
+use self::listening::Subscriptions;
+use super::cluster::figures;
+use super::cluster::peers::LinkedPeers;
+use super::{audit, client_rules, part};
+use crate::assembly::{Build, BuiltBackend, Peering};
+use crate::lifecycle::Lifecycle;
+use crate::listeners::MutualTls;
+use crate::settings::Settings;
+
+/// Builds an edge.
+pub(super) struct Outside;
+
+impl Build for Outside {
+    fn build(
+        self: Box<Self>,
+        settings: &Settings,
+        runtime: Arc<dyn Runtime>,
+        (lifecycle, peer): (Lifecycle, Peering),
+    ) -> BoxFuture<anyhow::Result<BuiltBackend>> {
+        let settings = settings.clone();
+        Box::pin(async move { start(&settings, runtime, (&lifecycle, peer.tls)).await })
+    }
+}
+
+/// Waits until the edge has received enough cluster state to serve.
+async fn start(
+    settings: &Settings,
+    runtime: Arc<dyn Runtime>,
+    (lifecycle, tls): (&Lifecycle, Option<Arc<MutualTls>>),
+) -> anyhow::Result<BuiltBackend> {
+    let secret = settings.edge_secret.as_ref().context("an edge requires a secret")?.expose_secret();
+    let identity = Identity::of_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
+    let counters = Arc::<LinkCounters>::default();
+    let dialer = Dialer::new(identity, tls.as_deref().map(MutualTls::outward), counters.clone());
+    // Link state changes are ignored, because a node's stream of cluster updates shows whether it is
+    // reachable.
+    let links = Links::new(dialer.clone(), Arc::new(|_, _| {}));
+    let edge_view = EdgeView::start(runtime.clone());
+    let listening =
+        Subscriptions::new((runtime.clone(), lifecycle.clone()), edge_view.clone(), (dialer, links.clone()));
+    listening.start(settings.cluster.join.0.clone());
+    let shards = edge_view.ready().await;
+    lifecycle.wait_for(None);
+    tracing::info!(shards, count = edge_view.count(), "the edge connected to its cluster");
+
+    let peers = LinkedPeers::new(links.clone(), settings.round_trip());
+    let router = start_edge(runtime.clone(), shards, (&edge_view, Arc::new(peers)));
+    let key = edge_view.key().borrow().context("the cluster has not sent the customer token key")?;
+    let signer = Signer::of_customers(&key).rotating(edge_view.status(), runtime.clone());
+    let audit = Arc::new(audit);
+    let client_rules = client_rules(settings);
+    let shared = ApiState::new((router, signer), runtime.clone(), audit, client_rules, None);
+    shared.file_relay.get_or_init(|| Box::new(files::Tunnels::new(links.clone(), runtime.clone())));
+    shared.watch_isolation(edge_view.isolated());
+    runtime.spawn(Box::pin(renew(shared.clone(), edge_view.clone())));
+    let counted = edge_view.clone();
+    let kept = links.clone();
+    holdfast_metrics::before_scrape(move || {
+        figures::wires(&kept, &counters);
+        figures::record_edge(&counted);
+    });
+    Ok(BuiltBackend {
+        public: holdfast_api::public(shared.clone()),
+        within: None,
+        check: Arc::new(move || ready(&edge_view)),
+        part: part(shared.clone()),
+        drain: Box::new(move || Box::pin(async move { shared.close().await })),
+        close: Box::new(move || Box::pin(async move { links.stop().await })),
+    })
+}
+
+/// Applies changes of the customer token key.
+async fn renew(shared: Arc<ApiState>, edge_view: Arc<EdgeView>) {
+    let mut key = edge_view.key();
+    while key.changed().await.is_ok() {
+        let known = *key.borrow_and_update();
+        known.iter().for_each(|key| shared.signer.renew(key));
+    }
+}
+
+/// An edge is ready while it can reach a node that serves customers.
+fn ready(edge_view: &EdgeView) -> Result<(), String> {
+    if *edge_view.isolated().borrow() {
+        return Err("no node is reachable; the edge becomes ready when one responds".into());
+    }
+    Ok(())
+}

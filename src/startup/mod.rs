@@ -1,0 +1,286 @@
+//! Builds the backend of a process: a node's store, shards, router and API, or an edge's cluster view and
+//! customer API. The `assembly` module binds and serves the listeners.
+
+pub mod cassandra;
+mod cluster;
+mod edge_process;
+mod embedded;
+mod erasure;
+mod export;
+mod figures;
+pub(super) mod files;
+mod initial;
+mod knowledge;
+#[cfg(test)]
+mod maps;
+mod pods;
+mod privacy;
+mod replica;
+pub(super) mod restore;
+mod rewrite;
+mod sample;
+mod search;
+pub(super) mod unprepared;
+pub(super) mod upgrade;
+mod watch;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_api::http::address::Proxies;
+use holdfast_api::policy::request::Origin;
+use holdfast_api::policy::{self, Permission, by_token, permits};
+use holdfast_api::routes::{RouteState, admin};
+use holdfast_api::{AuditLine, auth};
+use holdfast_audit::{AuditLog, Class, Event, Outcome};
+use holdfast_config::center::Center;
+use holdfast_decision_log::DecisionLog;
+use holdfast_files::sweep::Sweeper;
+use holdfast_integrations::Outbound;
+use holdfast_integrations::digest::DigestJob;
+use holdfast_runtime::Runtime;
+use holdfast_shard::membership::Isolated;
+use holdfast_shard_api::StaffRouter;
+use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
+use holdfast_store::rows::{BoxFuture, Rows};
+
+use crate::assembly::{Build, BuiltBackend, Peering, Within};
+use crate::cli::demo::Initial;
+use crate::encryption::Keys;
+use crate::lifecycle::Lifecycle;
+use crate::logs;
+use crate::ops::{self, Authenticator, ClusterAdmin, Person};
+use crate::settings::{Create, Role, Settings, StoreKind};
+
+/// Builds a node on the configured store.
+struct NodeBuilder {
+    initial: Initial,
+}
+
+/// The builder for `role`.
+#[must_use]
+pub fn build(role: Role, initial: Initial) -> Box<dyn Build> {
+    match role {
+        Role::Node => Box::new(NodeBuilder { initial }),
+        Role::Edge => Box::new(edge_process::Outside),
+    }
+}
+
+/// Running shards on an open store, with the steps to shut both down.
+struct Running {
+    router: Arc<dyn StaffRouter>,
+    outside: Arc<Outbound>,
+    /// Direct store access, for data outside journals.
+    rows: Arc<dyn Rows>,
+    /// `None` unless the store is encrypted.
+    keys: Option<Keys>,
+    decisions: DecisionLog,
+    /// `None` on Cassandra.
+    rewriter: Option<rewrite::Rewriter>,
+    cluster: Option<Arc<dyn ClusterAdmin>>,
+    /// Whether this node is partitioned from its cluster. `None` on the embedded store.
+    isolated: Option<Isolated>,
+    relay: Option<cluster::peers::LinkedRelay>,
+    stop: Stop,
+    close: Box<dyn FnOnce() -> BoxFuture<()> + Send>,
+}
+
+/// Stops the shards within a deadline.
+type Stop = Box<dyn FnOnce(Duration) -> BoxFuture<()> + Send>;
+
+impl Build for NodeBuilder {
+    fn build(
+        self: Box<Self>,
+        settings: &Settings,
+        runtime: Arc<dyn Runtime>,
+        (lifecycle, peer): (Lifecycle, Peering),
+    ) -> BoxFuture<anyhow::Result<BuiltBackend>> {
+        let settings = settings.clone();
+        Box::pin(async move {
+            let running = match settings.store.kind {
+                // The embedded store has no peers, so the peer socket is not served.
+                StoreKind::Embedded => embedded::start(&settings, &runtime, &lifecycle).await?,
+                StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&lifecycle, peer)).await?,
+            };
+            let (router, before) = (running.router.clone(), running.router.center());
+            if before.version > 0 {
+                // A changed `--center` file is a decision too.
+                running.decisions.connect(&router);
+            }
+            initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
+            let restored = (running.router.journals().status(), running.decisions.clone());
+            let built = built(&settings, runtime.clone(), running)?;
+            if let Some(log) = built.within.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
+                open_audit_log(log, &settings, [&before, &router.center()]).await;
+            }
+            restore::finish(&settings.node.name, restored, &*runtime, &lifecycle).await;
+            Ok(built)
+        })
+    }
+}
+
+fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<BuiltBackend> {
+    let (deadline, client_rules) = (settings.stop.deadline.duration(), client_rules(settings));
+    let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, .. } =
+        running;
+    let holds = Arc::new(policy::privacy(&*router));
+    let files = files::open(settings, &runtime, rows.clone(), holds, keys.as_ref())?;
+    let indexer = search::start(settings, &*router, relay.as_ref(), keys.as_ref());
+    router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
+    let signer =
+        auth::token::Signer::new(&router.secret()).rotating(router.journals().status(), runtime.clone());
+    if let Some(files) = &files {
+        runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
+    }
+    let audit_log = start_audit_log(settings, &*router);
+    let statistics = MaintenanceTask::new(router.journals());
+    let finalizer = statistics.finalizer();
+    let jobs = [router.parked_copy_job(), router.absent_assignees_job()];
+    jobs.into_iter().flatten().for_each(|job| router.maintain(job));
+    router.maintain(Arc::new(statistics));
+    router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
+    let scraped = Arc::downgrade(&router);
+    holdfast_metrics::before_scrape(move || {
+        scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it))
+    });
+    export::start(settings, &*router)?;
+    let shared =
+        holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), client_rules, files);
+    shared.audit_log.get_or_init(|| audit_log.clone());
+    restore::connect(settings, decisions, &shared, &router, &outside);
+    configure_console(settings, &RouteState::of(&shared).console);
+    if !settings.listen.pace_boards {
+        tracing::warn!("listen.pace_boards = false has no effect; remove it");
+    }
+    if let Some(indexer) = indexer {
+        shared.indexes.set_local(indexer);
+    }
+    let channels = holdfast_api::routes::providers::start(&shared, router.clone(), rows);
+    outside.connect(&channels);
+    channels.start_binds();
+    [channels.mailbox_job(), channels.renewal_job()].into_iter().for_each(|job| router.maintain(job));
+    privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels), running.rewriter);
+    router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
+    shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
+    shared.outbound.get_or_init(|| outside.clone());
+    let health = admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
+    shared.runtime.spawn(Box::pin(health));
+    if let Some(isolated) = isolated.clone() {
+        shared.watch_isolation(isolated);
+    }
+    if let Some(relay) = relay {
+        relay.connect(&shared);
+    }
+    let frame_ancestors = &settings.listen.staff.frame_ancestors.0;
+    Ok(BuiltBackend {
+        public: holdfast_api::public(shared.clone()),
+        within: Some(Within {
+            staff: holdfast_api::staff(shared.clone(), router.clone(), frame_ancestors),
+            ops: ops::AdminBackend {
+                admin_api: holdfast_api::admin(shared.clone(), router.clone()),
+                audit_log: Some(audit_log),
+                router,
+                files: shared.files.clone(),
+                channels: Some(channels),
+                admit: Arc::new(Admins { shared: shared.clone() }),
+                cluster,
+                drills: settings.node.drills,
+            },
+        }),
+        check: Arc::new(move || ready(isolated.as_ref())),
+        part: part(shared.clone()),
+        drain: Box::new(move || drain(shared, stop, deadline)),
+        close,
+    })
+}
+
+fn configure_console(settings: &Settings, console: &admin::config::Console) {
+    let listen = &settings.listen;
+    console.set_mode(settings.admin.console);
+    console.set_listeners(admin::config::Listeners {
+        public: listen.public.address,
+        public_tls: listen.public.tls_certificate.is_some(),
+        staff_port: listen.staff.address.port(),
+    });
+}
+
+fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
+    let source = router.journals();
+    let rows = source.rows();
+    let runtime = source.runtime();
+    AuditLog::start(rows, runtime, &settings.node.name)
+}
+
+/// Also records what changed `--center` files did to the accounts.
+async fn open_audit_log(log: &AuditLog, settings: &Settings, [before, now]: [&Center; 2]) {
+    if before.version > 0 && now.version > before.version {
+        let event = Event::new("system", admin::audit::ACCOUNT_CHANGE);
+        let events = admin::audit::account_changes(&event, before, now);
+        events.iter().for_each(|event| log.record(Class::Change, event, Outcome::Done));
+    }
+    // A container may get a new name at each start.
+    log.open(if settings.store.kind == StoreKind::Embedded { "" } else { &settings.node.name }).await;
+}
+
+/// The limits on anonymous session creation, and the proxies trusted to report client addresses.
+fn client_rules(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
+    let Create { per_address, per_node } = settings.create;
+    (auth::creations::Bounds { per_address, per_node }, Proxies::new(settings.listen.proxies.0.clone()))
+}
+
+/// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.
+fn part(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> BoxFuture<()> + Send> {
+    Box::new(move || Box::pin(async move { edges.part().await }))
+}
+
+/// Tells clients to reconnect before the workers stop, so that pending requests still get responses.
+fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> BoxFuture<()> {
+    Box::pin(async move {
+        edges.close().await;
+        if let Some(channels) = edges.channels.get() {
+            channels.unbind().await;
+        }
+        futures_util::future::join(edges.indexes.stop(), stop(deadline)).await;
+        if let Some(log) = edges.decisions.get() {
+            log.flush().await;
+        }
+        if let Some(log) = edges.audit_log.get() {
+            log.close().await;
+        }
+    })
+}
+
+/// A node is unready only while other nodes serve its shards because it is partitioned or slow. It stays ready
+/// when the store is full or unreachable, because only writes fail and no other node would do better.
+fn ready(isolated: Option<&Isolated>) -> Result<(), String> {
+    if isolated.is_some_and(|isolated| *isolated.borrow()) {
+        return Err(
+            "partitioned from the other nodes or much slower than they are, so they took over its shards; it \
+             returns by itself"
+                .into(),
+        );
+    }
+    Ok(())
+}
+
+fn audit(line: AuditLine) {
+    let outcome = if line.allowed { "done" } else { "refused" };
+    logs::audit(&line.who, line.what, &line.whom, outcome);
+}
+
+/// Authenticates admins with the same tokens and keys as the staff API.
+struct Admins {
+    shared: Arc<holdfast_api::ApiState>,
+}
+
+impl Authenticator for Admins {
+    fn admit(&self, bearer: &str) -> Option<Person> {
+        let staff = by_token(bearer, &self.shared).ok()?;
+        let admin = permits(&self.shared, &staff, Permission::Administer).is_ok();
+        Some(Person { name: staff.name(), admin })
+    }
+
+    fn origin(&self, request: &axum::http::request::Parts) -> Origin {
+        Origin::of(request, &self.shared)
+    }
+}

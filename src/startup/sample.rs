@@ -1,0 +1,63 @@
+//! Fills an empty store with generated history, before any background task reads it.
+
+use std::path::PathBuf;
+
+use anyhow::{Context as _, ensure};
+use holdfast_runtime::Runtime;
+use holdfast_sample_data::{Plan, Progress};
+use holdfast_shard_api::StaffRouter;
+
+use crate::cli::demo::{self, SampleOptions};
+use crate::cli::routing::progress;
+
+/// Stores the sample history if the options ask for it, and returns the initial configuration.
+pub(super) async fn center(
+    options: &SampleOptions,
+    router: &dyn StaffRouter,
+    runtime: &dyn Runtime,
+) -> anyhow::Result<Option<String>> {
+    let read = |file: &PathBuf| {
+        std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))
+    };
+    let tables = options.sample_tables.as_ref().map(read).transpose()?.unwrap_or_default();
+    let has_history = options.sample_data || !options.sample_inbox;
+    let text =
+        if has_history { fill(options, router, runtime).await? } else { Some(demo::CENTER.to_owned()) };
+    let inbox = if options.sample_inbox { holdfast_sample_data::INBOX_CENTER } else { "" };
+    Ok(text.map(|text| text + inbox + tables.as_str()))
+}
+
+/// Generates the history. Returns the matching configuration, or `None` if the store is not empty.
+async fn fill(
+    options: &SampleOptions,
+    router: &dyn StaffRouter,
+    runtime: &dyn Runtime,
+) -> anyhow::Result<Option<String>> {
+    let end = options.sample_end.unwrap_or_else(|| runtime.now());
+    ensure!(end <= runtime.now(), "--sample-end must not be in the future");
+    let plan = Plan::new(options.sample_conversations, options.sample_days, end)?;
+    let rows = router.journals().rows();
+    // A store without a configuration cannot hold any conversations, so it counts as empty.
+    if router.center().version > 0 {
+        if !holdfast_sample_data::is_present(&*rows).await? {
+            tracing::warn!(
+                "--sample-data is ignored because the store is not empty; start with an empty store"
+            );
+        }
+        return Ok(None);
+    }
+    tracing::info!("generating sample data");
+    let bar = progress(Some(0), "sample conversations");
+    let mut tenths = 0;
+    let report = |Progress { stored, total }| {
+        bar.set_length(total);
+        bar.set_position(stored);
+        // A terminal shows the bar instead.
+        if stored * 10 / total > tenths && bar.is_hidden() {
+            tenths = stored * 10 / total;
+            tracing::info!(count = stored, "sample conversations are stored");
+        }
+    };
+    let filled = holdfast_sample_data::fill(&*rows, runtime, &router.secret(), plan, report).await;
+    Ok(Some(filled.context("cannot generate the sample data")?.center))
+}
