@@ -3,32 +3,25 @@
 use super::tree::{File, LAYERS, Tree, expect_none};
 
 /// The modules of a crate. Each may use those before it, and the crate's dependencies.
-const ORDER: [(&str, &str); 9] = [
-    ("crates/base/src/", "codec limits types text masking"),
+const ORDER: [(&str, &str); 5] = [
+    ("crates/base/src/", "codec limits types"),
     ("crates/config/src/", "center flow"),
     ("crates/domain/src/", "contact session agent stored samples"),
-    ("crates/store/src/", "metrics runtime store"),
-    ("crates/shard-api/src/", "api wire config history"),
     (
         "crates/shard/src/",
         "fence generation restore takeovers services matchmaker directory worker membership router start",
     ),
-    ("crates/integrations/src/", "files decisions json outbound"),
-    ("crates/api/src/", "scenes http auth responses policy resource transcript acts live routes"),
-    ("src/", "cassandra node resolver"),
+    ("crates/api/src/", "http auth responses policy resource transcript acts live routes"),
 ];
 
 /// Folders that may use only these modules.
-const NARROW: [(&str, &str); 8] = [
+const NARROW: [(&str, &str); 5] = [
     ("crates/base/src/types/", "types codec"),
-    ("crates/text/src/", "text"),
     ("crates/text/src/masking/", "masking"),
-    ("crates/domain/src/contact/", "contact codec types text center"),
-    ("crates/metrics/src/", "metrics"),
+    ("crates/domain/src/contact/", "contact codec types center"),
     // The stores and the protocol's rules know nothing of conversations.
-    ("crates/store/src/rows/", "store types limits"),
-    ("crates/store/src/journal/", "store types limits"),
-    ("crates/cassandra/src/", "cassandra store types limits runtime"),
+    ("crates/store/src/rows/", "rows journal types limits"),
+    ("crates/store/src/journal/", "rows journal types limits"),
 ];
 
 /// The order of the file's crate, and its top-level module.
@@ -79,7 +72,9 @@ fn denied_modules<'a>(file: &File, line: &'a str, layers: &'a [String]) -> Vec<&
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    let layers = LAYERS.map(|name| format!("holdfast_{}", name.replace('-', "_")));
+    // Every folder may use `text`.
+    let layers: Vec<_> =
+        LAYERS[1..].iter().map(|name| format!("holdfast_{}", name.replace('-', "_"))).collect();
     let mut findings = Vec::new();
     for file in tree.server() {
         // A file's tests are at its end, and may use everything.
@@ -95,14 +90,16 @@ fn check(tree: &Tree) -> Vec<String> {
 fn may_depend(name: &str, dependency: &str) -> bool {
     let layer = |name: &str| LAYERS.iter().position(|layer| *layer == name);
     let highest = match name {
-        "tools" => layer("base"),
-        "editor" => layer("config"),
-        "shard" => layer("shard-api"),
-        _ => layer(name).or(layer("shard-api")),
+        "load-test" => layer("base"),
+        "config-editor" => layer("config"),
+        "runtime" | "metrics" => layer("base"),
+        "cassandra" => layer("store"),
+        "shard" => layer("history"),
+        _ => layer(name).or(layer("history")),
     };
     match dependency.strip_prefix("holdfast-") {
         Some(other) => layer(other) <= highest,
-        None => !["tokio", "tracing"].contains(&dependency) || !LAYERS[..4].contains(&name),
+        None => !["tokio", "tracing"].contains(&dependency) || !LAYERS[..5].contains(&name),
     }
 }
 
@@ -151,7 +148,7 @@ fn an_upward_import_is_found() {
         ("crates/store/src/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
         ("crates/store/src/rows/a.rs", "use holdfast_domain::session::Event;\n"),
         ("crates/store/src/rows/a.rs", "use holdfast_domain as chat;\n"),
-        ("crates/cassandra/src/a.rs", "use holdfast_base::{masking, types};\n"),
+        ("crates/store/src/journal/a.rs", "use holdfast_base::{codec, types};\n"),
         ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
         ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
         ("crates/api/src/policy/a.rs", "use crate::routes::staff::X;\n"),
@@ -160,7 +157,8 @@ fn an_upward_import_is_found() {
         ("crates/api/src/resource.rs", "use super::{http, routes};\n"),
         ("crates/api/src/http/a.rs", "use crate::ApiState;\n"),
         ("crates/api/Cargo.toml", "[dependencies]\nholdfast-shard.workspace = true\n"),
-        ("crates/audit/Cargo.toml", "[dependencies]\nholdfast-core.workspace = true\n"),
+        ("crates/cassandra/Cargo.toml", "[dependencies]\nholdfast-history.workspace = true\n"),
+        ("crates/audit/Cargo.toml", "[dependencies]\nholdfast-api.workspace = true\n"),
         ("crates/load-test/Cargo.toml", "[dependencies]\nholdfast-store.workspace = true\n"),
         ("crates/config/Cargo.toml", "[dependencies]\ntokio = { workspace = true }\n"),
     ];
@@ -172,7 +170,7 @@ fn an_upward_import_is_found() {
         ("crates/shard/src/router/a.rs", "use crate::worker::End;\n// use crate::start::X;\n"),
         (
             "crates/shard/src/worker/b.rs",
-            "use holdfast_shard_api::api::X;\nmod tests {\n    use crate::start::X;\n}\n",
+            "use holdfast_shard_api::X;\nmod tests {\n    use crate::start::X;\n}\n",
         ),
         ("crates/store/src/rows/a.rs", "use holdfast_base::types::Seq;\n"),
         ("crates/api/src/policy/mod.rs", "use super::auth::X;\n"),

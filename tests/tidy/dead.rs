@@ -5,8 +5,9 @@ use super::tree::{Tree, expect_none};
 
 /// Whether the file is a crate root.
 fn is_crate_root(path: &str) -> bool {
-    let has_root_name =
-        ["lib.rs", "main.rs", "api/build.rs"].iter().any(|name| path.ends_with(&format!("/{name}")));
+    let has_root_name = ["lib.rs", "main.rs", "api/build.rs", "cassandra/build.rs"]
+        .iter()
+        .any(|name| path.ends_with(&format!("/{name}")));
     let is_directly_in = |folder: &str| {
         path.split_once(folder).is_some_and(|(before, rest)| before.is_empty() && !rest.contains('/'))
     };

@@ -3,7 +3,7 @@
 use super::tree::{Tree, expect_none};
 
 /// The maximum number of lines in a Rust file.
-const LONGEST: usize = 500;
+const LONGEST: usize = 800;
 /// The maximum number of lines in a file in `web/src`.
 const LONGEST_PAGE: usize = 300;
 

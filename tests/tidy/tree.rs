@@ -16,8 +16,27 @@ pub struct File {
 pub struct Tree(pub Vec<File>);
 
 /// The crates of the server. Each crate may import only crates that come earlier in this list.
-pub const LAYERS: [&str; 10] =
-    ["base", "config", "conversation", "routing", "store", "shard-api", "outbound", "api", "shard", "core"];
+pub const LAYERS: [&str; 19] = [
+    "text",
+    "base",
+    "config",
+    "domain",
+    "routing",
+    "runtime",
+    "metrics",
+    "store",
+    "shard-api",
+    "config-store",
+    "history",
+    "files",
+    "decision-log",
+    "api-types",
+    "dry-run",
+    "integrations",
+    "api",
+    "shard",
+    "cassandra",
+];
 
 /// Folders that are skipped, because they hold generated or downloaded files.
 const FOREIGN: [&str; 6] =

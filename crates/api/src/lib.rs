@@ -1,7 +1,7 @@
 //! The API layer: routes, sockets, authentication and pages. It reaches conversations only through
 //! [`shard::api::SessionRouter`], and keeps no durable state. The server exports it as `crate`.
 //!
-//! It imports `outbound`, the layers up to `shard-api` and the feature crates, but not `shard`. Start at
+//! It imports `integrations`, the layers below it and the feature crates, but not `shard`. Start at
 //! [`public`], and then read `acts/handlers.rs`.
 //!
 //! Each module uses only those above it.

@@ -1,7 +1,7 @@
 //! The state machines of a conversation ([`session`]) and of an agent's working day ([`agent`]), the rules
 //! for returning customers ([`contact`]), and the encoding of events and checkpoints ([`stored`]).
 //!
-//! It imports the layers `base` and `config`, and has no I/O, clock or randomness. Start at [`session`],
+//! It imports `text`, `base` and `config`, and has no I/O, clock or randomness. Start at [`session`],
 //! which sanitizes an act, decides its events, applies them and derives their effects.
 //!
 //! | Topic | Location in `session/` |

@@ -1,6 +1,6 @@
 //! Storage for uploaded files: a directory, a bucket or the conversation store. A stored file is called a
 //! *copy*, and each copy has a random key. The content never passes through a session's owner. The owner
-//! stores only the event that refers to the copy. Callers of this module must check access rights.
+//! stores only the event that refers to the copy. Callers of this crate must check access rights.
 //!
 //! | Module | Purpose |
 //! |---|---|

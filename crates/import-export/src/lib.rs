@@ -1,7 +1,7 @@
 //! Holdfast's archive format for conversation records, and converters for chat history from other systems.
 //!
 //! Workspace dependencies: `audit`, `mail`, `privacy`, `spreadsheet`, `statistics` and the layers up to
-//! `shard-api`. Start at `archive/`.
+//! `history`. Start at `archive/`.
 
 pub mod api;
 pub mod archive;

@@ -1,5 +1,5 @@
 //! Requests to the bots, webhooks and SMTP server that the configuration names. Every request has a deadline,
-//! every destination its own concurrency limit, and every failed request is logged once. This module never
+//! every destination its own concurrency limit, and every failed request is logged once. This crate never
 //! decides how to act on a response. A conversation never determines a request's host, except among the
 //! allowed Web Push services and a channel's media hosts.
 //!

@@ -1,7 +1,7 @@
 //! Imports and searches Holdfast's help articles, and checks the answers that a model generates from them.
 //! This crate does not depend on the configuration, the store or a model server.
 //!
-//! Its dependencies in this workspace are `spreadsheet` and `tokens`. Start reading at `index.rs`.
+//! Its dependencies in this workspace are `spreadsheet` and `text`. Start reading at `index.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

@@ -1,6 +1,6 @@
 //! Reads received email: its sender, kind, text and files. Pure, and bounded for any input.
 //!
-//! Workspace dependencies: only `knowledge` and `tokens`. Start at `classify.rs`.
+//! Workspace dependencies: only `knowledge` and `text`. Start at `classify.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

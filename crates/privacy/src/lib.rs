@@ -1,6 +1,6 @@
 //! Retention, legal holds, erasure requests and certificates of Holdfast.
 //!
-//! Workspace dependencies: `audit` and the layers up to `shard-api`. Start at `job/`.
+//! Workspace dependencies: `audit` and the layers up to `history`. Start at `job/`.
 //!
 //! Any node serves the API through [`Privacy`]. Only the [`PrivacyJob`] deletes, and only what it has first
 //! committed to the row that also orders the holds. Whatever cannot be read is kept.

@@ -1,7 +1,7 @@
 //! Generates sample history by running the session and agent state machines on a virtual clock. The same
 //! [`Plan`] always yields the same rows, and memory does not grow with the number of conversations.
 //!
-//! Workspace dependencies: only the layers up to `shard-api`. Start at `plan.rs`.
+//! Workspace dependencies: only the layers up to `history`. Start at `plan.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

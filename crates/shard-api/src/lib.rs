@@ -1,5 +1,5 @@
 //! The requests that can be sent to the owner of a journal, and their results. The `#[peer(..)]` attributes
-//! give the field numbers that are used between nodes (see [`holdfast_base::codec`]). This module also
+//! give the field numbers that are used between nodes (see [`holdfast_base::codec`]). This crate also
 //! defines the traits that reach owners and other nodes, and that describe shard ownership. The router in the
 //! crate `holdfast-shard` finds the owner for each request.
 //!

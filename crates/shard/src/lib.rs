@@ -1,7 +1,7 @@
 //! Journal ownership. One worker task per shard runs the state machines of the journals that this node owns,
 //! and the [`router`] sends each request to its owner.
 //!
-//! It imports the layers up to `shard-api`, and knows no client wire format. Start at
+//! It imports the layers up to `history`, and knows no client wire format. Start at
 //! `worker/requests/`, and follow an event through `worker/append.rs` and `worker/publish.rs`. Each module
 //! may use those above it:
 //!

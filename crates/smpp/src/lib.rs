@@ -1,6 +1,6 @@
 //! SMS over SMPP 3.4, as the client (ESME) of an SMS center.
 //!
-//! Workspace dependencies: only `channels`. Start at `bind/`.
+//! Workspace dependencies: only `channel-adapters`. Start at `bind/`.
 //!
 //! | Type | Purpose |
 //! |---|---|
@@ -20,8 +20,7 @@ mod status;
 mod text;
 
 pub use account::{Account, ReceiptIds};
-pub use bind::fuzzed;
-pub use bind::{Bind, Listener, Settings, Timing};
+pub use bind::{Bind, Listener, Settings, Timing, fuzzed};
 pub use inbox::{Change, Host, Inbox, StoredRow};
 pub use incoming::{Concatenation, Content, Incoming, Piece};
 pub use receipt::RawReceipt;

@@ -1,7 +1,7 @@
 //! Shared support for tests, drills and benchmarks. It is never shipped, and depends on neither the core nor
 //! the server, because xtask builds before them. Everything blocks, and takes the binary's path as an argument.
 //!
-//! Workspace dependencies: only `pauses`. Start at `node.rs`.
+//! Workspace dependencies: only `drill-analysis`. Start at `node.rs`.
 
 pub mod cassandra;
 pub mod cluster;

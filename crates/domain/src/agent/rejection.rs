@@ -1,4 +1,4 @@
-//! Why an agent's journal rejects an act. `json/errors/problem.rs` maps each reason to an API error; the
+//! Why an agent's journal rejects an act. `api-types` maps each reason to an API error; the
 //! matchmaker reads those of `Reserve`.
 
 use holdfast_base::codec::Row;

@@ -1,4 +1,4 @@
-//! Why a session rejects an act. `json/errors/problem.rs` maps each reason to an API error.
+//! Why a session rejects an act. `api-types` maps each reason to an API error.
 
 use holdfast_base::codec::Row;
 use holdfast_base::codec::interned::get_field_name;
