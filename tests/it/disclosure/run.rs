@@ -202,6 +202,13 @@ impl Run {
 
     /// Returns whether the node accepted the operation, and did not divert its email.
     pub async fn perform(&mut self, line: &Line, mut draft: Draft) -> bool {
+        // An agent who has made no request for a minute is signed out, and cannot be consulted.
+        if let Some(colleague) = &draft.colleague
+            && self.is_scripted
+            && line.request.url.ends_with("/consults")
+        {
+            Agent::sign_in(&self.node, colleague).await;
+        }
         let (name, token, reader) = match line.request.first.as_str() {
             "customer" => {
                 let token =
