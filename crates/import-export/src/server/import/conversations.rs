@@ -142,7 +142,7 @@ impl Import<'_> {
         let (session, state) = conversation.replay().map_err(rejected)?;
         let head = self.head_of(&session)?;
         if self.options.dry_run {
-            if !reading::heads(&*self.records.rows, &body.id).await?.cuts.is_empty() {
+            if !reading::heads(&*self.records.rows, &body.id).await?.epoch_starts.is_empty() {
                 return Ok(Outcome::Conflict.because(IN_USE));
             }
         } else {

@@ -58,7 +58,7 @@ impl Import<'_> {
         piece: Piece,
         conversation: &mut ImportedRecord,
     ) -> Imported {
-        if !reading::heads(&*self.records.rows, &body.id).await?.cuts.is_empty() {
+        if !reading::heads(&*self.records.rows, &body.id).await?.epoch_starts.is_empty() {
             return Ok(Outcome::Conflict.because(IN_USE));
         }
         let ((events, masked), mut head) = match piece.number {

@@ -16,12 +16,12 @@ use holdfast_domain::session::forward::split;
 use jiff::Timestamp;
 use lettre::message::{MultiPart, SinglePart};
 
-pub(in crate::outbound) use self::brand::Brand;
+pub(crate) use self::brand::Brand;
 use self::brand::{LOGO_ID, MUTED};
-pub(in crate::outbound) use self::forward::{forward_to_html, forward_to_plain};
-pub(in crate::outbound) use self::layout::width_attribute;
+pub(crate) use self::forward::{forward_to_html, forward_to_plain};
+pub(crate) use self::layout::width_attribute;
 use self::layout::{by_direction, direction};
-pub(in crate::outbound) use self::words::subject;
+pub(crate) use self::words::subject;
 use crate::Shared;
 use crate::link::Link;
 use crate::push::page_path;

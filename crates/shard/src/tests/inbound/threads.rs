@@ -177,7 +177,7 @@ fn a_customer_keeps_thread_and_contact_under_other_addresses() {
 #[test]
 fn a_channel_number_meets_the_contact_with_that_phone_number() {
     with_inbox(async |inbox| {
-        let Act::Create { init: mut init, customer: nick, text: none } = create_act() else { unreachable!() };
+        let Act::Create { mut init, customer: nick, text: none } = create_act() else { unreachable!() };
         init.contact.insert("phone".into(), "+49 151 5550 1234".into());
         let create = Act::Create { init, customer: nick, text: none };
         accepted(&inbox.node.ask(&customer(), session(1), ("create", None, create)).await);
