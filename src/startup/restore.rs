@@ -292,7 +292,7 @@ impl Replay {
                 return Ok(());
             }
             Decision::ContactChanged { contact, author, change } => {
-                let log = ContactLog { shared: &self.shared, router: &*self.router, author };
+                let log = ContactLog { state: &self.shared, router: &*self.router, author };
                 let result = log.repeat(*contact, change).await;
                 return settle(&format!("contact {contact}"), result);
             }
