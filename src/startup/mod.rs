@@ -38,6 +38,7 @@ use holdfast_decision_log::DecisionLog;
 use holdfast_files::sweep::Sweeper;
 use holdfast_integrations::Outbound;
 use holdfast_integrations::digest::DigestJob;
+use holdfast_metrics::before_scrape;
 use holdfast_runtime::Runtime;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard_api::StaffRouter;
@@ -140,9 +141,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let scraped = Arc::downgrade(&router);
-    holdfast_metrics::before_scrape(move || {
-        scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it))
-    });
+    before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
     export::start(settings, &*router)?;
     let shared =
         holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), client_rules, files);

@@ -52,7 +52,7 @@ async fn a_damaged_row_is_reported_and_affects_only_its_conversation() {
     alter(&*store, Table::RecordHeads, keys::journal(&journal(&head)).into(), 0).await;
     // If the last event counted as missing, the conversation would continue without it.
     alter(&*store, Table::Journal, keys::segment_partition(&journal(&open), 0), 0).await;
-    for shard in 0..holdfast::limits::SHARDS {
+    for shard in 0..holdfast_base::limits::SHARDS {
         alter(&*store, Table::ActiveSessions, keys::shard(shard), 0).await;
     }
     store.close();

@@ -70,10 +70,10 @@ pub use state::action::{ActionStage, OpenAction};
 pub use state::consult::{Colleague, OpenConsult};
 pub use state::deferral::{DEFERRED, Deferral, ReplyOutlook};
 pub use state::inbox::{Inbox, Mark, Mentioned, SPAM};
-pub use state::park::{ParkStage, Parking};
 pub use state::messaging::attachments::PendingAttachment;
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};
 pub use state::messaging::notify::{PUSH_RECIPIENT, PUSH_WHILE_PRESENT, WRONG_ADDRESS, address_hash};
+pub use state::park::{ParkStage, Parking};
 pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,

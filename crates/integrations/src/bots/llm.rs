@@ -67,11 +67,7 @@ pub(super) async fn take_turn(context: &Context<'_>, llm: &Llm, turn: &Turn) -> 
 }
 
 /// Has the model call a tool, and returns it a result. No action runs. Returns what the model then says.
-pub(crate) async fn test_tools(
-    context: &Context<'_>,
-    llm: &Llm,
-    turn: &Turn,
-) -> Result<String, Failure> {
+pub(crate) async fn test_tools(context: &Context<'_>, llm: &Llm, turn: &Turn) -> Result<String, Failure> {
     let mut dialog = Dialog::new(context, llm, turn);
     dialog.parts = vec![Part::Text("user", TEST_MESSAGE.to_owned())];
     let parameters = json!({ "type": "object", "properties": {} });

@@ -33,12 +33,7 @@ pub(crate) struct Reply {
 
 impl Reply {
     /// Adds the file at this position of a whole email: inside the HTML if that displays it, or else attached.
-    pub(crate) fn add_file(
-        &mut self,
-        position: usize,
-        file: OutgoingFile,
-        content: Vec<u8>,
-    ) -> Option<()> {
+    pub(crate) fn add_file(&mut self, position: usize, file: OutgoingFile, content: Vec<u8>) -> Option<()> {
         let id = format!("file-{position}@holdfast");
         let source = format!("src=\"cid:{id}\"");
         if self.body.html.iter().any(|paragraph| paragraph.contains(&source)) {

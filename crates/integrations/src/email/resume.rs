@@ -30,11 +30,7 @@ struct Links {
     one_click: String,
 }
 
-pub(crate) async fn send(
-    shared: &Shared,
-    attempt: &Attempt,
-    notification: &Notification,
-) -> Outcome {
+pub(crate) async fn send(shared: &Shared, attempt: &Attempt, notification: &Notification) -> Outcome {
     let center = &attempt.center;
     let service = center.services.get(&attempt.service);
     let Some((service, mail)) = service.and_then(|service| Some((service, center.web_mail(service)?))) else {

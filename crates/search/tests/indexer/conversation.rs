@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Party, SessionInit};
-use holdfast_search::indexer::conversation_document;
 use holdfast_search::Document;
+use holdfast_search::indexer::conversation_document;
 
 pub const UNIT: &str = "support";
 pub const CUSTOMER: PartyId = PartyId(1);

@@ -5,8 +5,8 @@ use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::RecordState;
 use holdfast_domain::session::content::{Action, Answer, Content, Item, Kind, Rich};
 use holdfast_domain::session::event::{DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange};
-use holdfast_search::indexer::{Key, conversation_excerpts, parse_query, state_filter};
 use holdfast_search::Filter;
+use holdfast_search::indexer::{Key, conversation_excerpts, parse_query, state_filter};
 
 use crate::conversation::{Conversation, data, map};
 

@@ -1,19 +1,19 @@
 //! How each event changes the state. This never rejects an event or panics, whatever the order of events,
 //! because an old journal must open in every later release.
 
-mod consult;
-mod contact;
-mod deadlines;
-mod park;
-mod pull;
-mod tags;
 mod action;
 mod chat;
+mod consult;
+mod contact;
 mod corrections;
+mod deadlines;
 mod flow;
 mod inbox;
 mod messaging;
+mod park;
+mod pull;
 mod routing;
+mod tags;
 
 use crate::session::event::{AfterLeave, Event, EventKind, SessionInit, messaging_event};
 use crate::session::{Ended, Offer, Phase, Session};

@@ -1,29 +1,29 @@
 //! Decides what an input causes: identifies the caller, dispatches the act, and works out the consequences on
 //! a copy of the state. A plain message needs no copy. Never changes the session itself.
 
-mod consult;
-mod contact;
-mod deadlines;
-mod erasure;
-mod follow_up;
-mod park;
-mod pull;
-mod tags;
-mod wake;
 mod action;
 mod chat;
 mod closing;
+mod consult;
+mod contact;
 mod custom_flow;
+mod deadlines;
 mod deferral;
+mod erasure;
+mod follow_up;
 mod inbox;
 mod messaging;
 #[cfg(feature = "next")]
 mod next;
 pub(super) mod outcome;
+mod park;
 pub(super) mod presence;
+mod pull;
 pub(super) mod routing;
 mod settle;
+mod tags;
 mod timers;
+mod wake;
 
 use std::borrow::Cow;
 

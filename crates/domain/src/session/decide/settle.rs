@@ -13,9 +13,9 @@ use holdfast_config::flow::{self, Command};
 
 use super::action::ActionMove;
 use super::consult::ConsultMove;
-use super::wake::WakeMove;
 use super::inbox::InboxMove;
 use super::messaging::notify::EmailMove;
+use super::wake::WakeMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeliveryRecorded, EventKind, LeaveReason, OfferEnd,

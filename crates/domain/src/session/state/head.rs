@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, ContactId, Seq, SessionId, Time};
 
-use super::park::Parking;
 use super::messaging::delivery::Undelivered;
+use super::park::Parking;
 use super::{Excerpt, Phase, Session};
 use crate::session::email::EmailLinks;
 use crate::session::event::Reopened;

@@ -1,21 +1,21 @@
 //! The state of a session, and its field numbers in a checkpoint (see [`holdfast_base::codec`]). It is derived from
 //! events only, and holds no transcript.
 
+pub(crate) mod action;
 pub(crate) mod consult;
 pub(crate) mod contact;
 pub(crate) mod corrections;
 pub(crate) mod deadlines;
 pub(crate) mod deferral;
-pub(crate) mod inbox;
-pub(crate) mod park;
-pub(crate) mod pull;
-pub(crate) mod tags;
-pub(crate) mod action;
 mod excerpt;
 mod flow;
 mod head;
+pub(crate) mod inbox;
 pub(crate) mod messaging;
+pub(crate) mod park;
+pub(crate) mod pull;
 mod routing;
+pub(crate) mod tags;
 
 pub use excerpt::{Excerpt, Preview};
 pub(crate) use flow::{BotState, CustomStep, FlowState};

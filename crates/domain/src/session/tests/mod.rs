@@ -1,11 +1,11 @@
 //! Tests of the session's state machine. Each runs a written or random script, and checks the transcript.
 
-mod features;
 mod actions;
 mod bots;
 mod content;
 mod endings;
 mod endings_in_line;
+mod features;
 mod files;
 mod flows;
 mod follow_up;

@@ -167,7 +167,9 @@ impl Records {
 
     async fn export_day(&self, id: JournalId) -> Result<Found, RecordsError> {
         Ok(match stored::read(&*self.rows, &id).await? {
-            Stored::Nothing if reading::heads(&*self.rows, &id).await?.epoch_starts.is_empty() => Found::Nothing,
+            Stored::Nothing if reading::heads(&*self.rows, &id).await?.epoch_starts.is_empty() => {
+                Found::Nothing
+            }
             Stored::Nothing => Found::Open,
             Stored::Erased(marker) => self.export_erased(id, marker, None).await?,
             Stored::Large => Found::Problem(format!("working day {}: {}", entry_id(&id), Invalid::Large)),

@@ -23,10 +23,7 @@ const SAMPLE_BYTES: usize = 32 << 10;
 pub(super) const TEST_SUBJECT: &str = "Holdfast connection test";
 
 impl Channels {
-    pub(in crate::channels) async fn check_mailbox(
-        &self,
-        mailbox: &Mailbox,
-    ) -> Result<CheckReport, Reason> {
+    pub(in crate::channels) async fn check_mailbox(&self, mailbox: &Mailbox) -> Result<CheckReport, Reason> {
         let shared = self.shared()?;
         // Unboxed, these futures are copied into each caller's frame, which overflows a debug build's stack.
         let imap = self.timeout(SERVER_TIMEOUT, Box::pin(self.check_imap(mailbox)));

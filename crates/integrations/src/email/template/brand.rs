@@ -29,12 +29,7 @@ pub(crate) struct Brand {
 
 impl Brand {
     /// Without a `name`, the title of the service or its unit is used.
-    pub(crate) fn new(
-        center: &Center,
-        service: &Service,
-        language: &str,
-        name: Option<String>,
-    ) -> Self {
+    pub(crate) fn new(center: &Center, service: &Service, language: &str, name: Option<String>) -> Self {
         let of_unit = || Some(center.units.get(&service.unit)?.title.clone());
         let label = |which| service.localized(which, language).trim_end_matches([':', '：', ' ', '\u{a0}']);
         // Only a decision can fill in placeholders.
