@@ -1,6 +1,6 @@
 //! The Raft leader raises the storage level of a new ownership map to the level recorded in the store. This
 //! keeps older releases from joining, even after a restore or a new bootstrap. The level rises further only
-//! when a configuration requires it (`shard/config/levels.rs`).
+//! when a configuration requires it (`config-store/src/levels.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};

@@ -1,5 +1,5 @@
 //! `cargo xtask drill`: starts a cluster, and injects faults while clients chat. `holdfast load` verifies the
-//! messages. The crate `holdfast-pauses` evaluates pauses and failures, both here and in `holdfast drill`.
+//! messages. The crate `drill-analysis` evaluates pauses and failures, both here and in `holdfast drill`.
 
 mod actions;
 mod address;

@@ -1,4 +1,4 @@
-//! Connects the pure adapters of `holdfast-channels` with the network, the file store and conversations.
+//! Connects the pure adapters of `channel-adapters` with the network, the file store and conversations.
 //!
 //! | Module | Purpose |
 //! |---|---|

@@ -3,7 +3,7 @@
 //! is killed. The drill authenticates with an admin's key, and needs no access to the machines or Kubernetes.
 //!
 //! Reading order: `scenario` (the faults), `nodes` (the cluster and the safety checks), `round`, `report`.
-//! The crate `holdfast-pauses` evaluates the rounds.
+//! The crate `drill-analysis` evaluates the rounds.
 
 mod args;
 pub mod canaries;
