@@ -54,8 +54,12 @@ async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
     let receipts = audit.expect("rows").into_iter().filter(|row| is_log_row(Table::Audit, &row.partition));
     let backup = embedded::ReadOnlyStore::open(&node.scratch().join("backup")).expect("the backup");
     let kept = backup.scan(Table::Audit, None).expect("rows");
-    let mutations = receipts
-        .filter(|row| kept.iter().all(|old| old.clustering != row.clustering))
+    let added = receipts.filter(|row| kept.iter().all(|old| old.clustering != row.clustering));
+    delete_audit_rows(node, added).await;
+}
+
+async fn delete_audit_rows(node: &Node, found: impl Iterator<Item = embedded::ScannedRow>) {
+    let mutations = found
         .map(|row| Mutation::Delete {
             table: Table::Audit,
             partition: row.partition,
@@ -126,6 +130,32 @@ async fn a_leftover_log_adds_no_configuration_to_a_store_that_has_only_had_conve
     restore(&node).await;
     node.start_again().await;
     assert_eq!(config(&node).await, abandoned);
+}
+
+#[tokio::test]
+async fn neither_an_offline_command_nor_an_earlier_run_makes_a_backup_look_used() {
+    let mut node = crate::encryption::encrypted(Plan::new()).start().await;
+    apply(&node, &key_table('a')).await;
+    back_up(&mut node, "backup").await;
+    apply(&node, &key_table('b')).await;
+    apply(&node, &key_table('c')).await;
+    let latest = config(&node).await;
+    all_logged(&node).await;
+    put_back(&mut node, "backup");
+
+    // The heartbeat of so recent a backup would explain any use.
+    let audit = embedded::ReadOnlyStore::open(&node.data()).expect("the store").scan(Table::Audit, None);
+    let heartbeats = audit.expect("rows").into_iter().filter(|row| row.partition == "decisions");
+    delete_audit_rows(&node, heartbeats).await;
+
+    let listed = node.command_line(&["store", "encryption", "list", "--data", "data"]).await;
+    assert!(listed.status.success(), "{listed:?}");
+    for run in ["first", "second"] {
+        let warnings = restore(&node).await;
+        assert!(!warnings.contains("was in use"), "{run}: {warnings}");
+    }
+    node.start_again().await;
+    assert_eq!(config(&node).await, latest);
 }
 
 #[tokio::test]

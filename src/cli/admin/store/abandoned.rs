@@ -36,9 +36,9 @@ pub(super) async fn split(
     let earlier_run = status.lost.iter().find(|lost| lost.to > oldest).map(|lost| lost.from);
     let before = |backup: Time| Time(backup.0.saturating_sub(SETTLED_AFTER));
     let until = earlier_run.or(backup_started.map(before)).unwrap_or_else(|| SystemRuntime::start().now());
-    let mut last = last_use(rows, from, until).await?;
+    let mut last = last_use(rows, backlog, from, until).await?;
     if let Some(pause) = status.active_pause(last.unwrap_or(until)) {
-        last = last_use(rows, from, until.min(before(pause.from))).await?;
+        last = last_use(rows, backlog, from, until.min(before(pause.from))).await?;
     }
     match last {
         Some(at) => Ok(backlog.split_abandoned(rows, at).await?),
@@ -47,15 +47,18 @@ pub(super) async fn split(
 }
 
 /// The time of the store's last configuration version, audit entry or change in this period.
-async fn last_use(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Result<Option<Time>> {
+async fn last_use(
+    rows: &dyn Rows,
+    backlog: &Backlog,
+    from: Time,
+    until: Time,
+) -> anyhow::Result<Option<Time>> {
     // Such a store records no times, so it may have been in use until now.
-    let Some(version) = versions::history(rows, u64::MAX, 1).await?.pop().and_then(|newest| newest.row)
-    else {
+    if versions::history(rows, u64::MAX, 1).await?.pop().is_none_or(|newest| newest.row.is_none()) {
         return Ok(Some(until));
-    };
-    let filter = Filter { from: Some(from), to: Some(until.max(from)), ..Filter::default() };
-    let audited = holdfast_audit::query(rows, &filter, None, 1).await?.entries.pop().map(|entry| entry.at);
-    let mut last = audited.max(Some(version.time).filter(|at| (from..until).contains(at)));
+    }
+    let configured = last_own_version(rows, backlog).await?.filter(|at| (from..until).contains(at));
+    let mut last = last_audited(rows, from, until).await?.max(configured);
     let mut end = until;
     while end > last.unwrap_or(from) {
         let start = from.max(Time(end.0.saturating_sub(WINDOW)));
@@ -66,6 +69,40 @@ async fn last_use(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Result<Op
         end = start;
     }
     Ok(last)
+}
+
+/// The time of the newest configuration version that no earlier run of this restore has written back.
+async fn last_own_version(rows: &dyn Rows, backlog: &Backlog) -> anyhow::Result<Option<Time>> {
+    let mut logged = Vec::new();
+    for decision in backlog.decisions() {
+        if let Decision::RowChanged { change } = decision
+            && change.partition == versions::KIND
+        {
+            logged.extend(VersionRow::read(&change.value));
+        }
+    }
+    let mut below = u64::MAX;
+    while let Some(found) = versions::history(rows, below, 1).await?.pop() {
+        match found.row {
+            Some(row) if logged.contains(&row) => below = found.version,
+            row => return Ok(row.map(|row| row.time)),
+        }
+    }
+    Ok(None)
+}
+
+/// The time of the last audit entry in this period, except those of `store encryption`, which needs no node.
+async fn last_audited(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Result<Option<Time>> {
+    let filter = Filter { from: Some(from), to: Some(until.max(from)), ..Filter::default() };
+    let mut cursor = None;
+    loop {
+        let page = holdfast_audit::query(rows, &filter, cursor, 1).await?;
+        let found = page.entries.iter().find(|entry| !entry.action.starts_with("encryption_key"));
+        if found.is_some() || page.next.is_none() {
+            return Ok(found.map(|entry| entry.at));
+        }
+        cursor = page.next;
+    }
 }
 
 /// Prints what the restore has omitted, so that the operator can repeat it.
