@@ -4,9 +4,7 @@ import de from "./de.ts";
 import { translatorOf } from "./patterns.ts";
 
 const translate = translatorOf(de);
-const LAYERS = ["base", "config", "conversation", "routing", "store", "shard-api", "shard", "outbound", "api"];
-const CRATES = [...LAYERS, "channels", "editor", "knowledge", "privacy", "spreadsheet"];
-const source = ["../src", ...CRATES.map((name) => `../crates/${name}/src`)]
+const source = ["../src", ...readdirSync("../crates").map((name) => `../crates/${name}/src`)]
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => `${folder}/${file}`))
   .filter((file) => file.endsWith(".rs") && !file.includes("tests"))
   .flatMap(
