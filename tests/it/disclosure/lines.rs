@@ -98,9 +98,8 @@ fn every_route_act_and_outbound_request_is_tested_or_exempt() {
     let api = Api::read();
     let mut all: BTreeSet<String> = api.names().collect();
     all.extend(ENUMS.iter().flat_map(|(name, file)| variants(name, file)));
-    all.extend(
-        ["crates/integrations/src", "crates/api/src"].iter().flat_map(|folder| senders(Path::new(folder))),
-    );
+    let crates = ["integrations", "api", "api-types", "files", "decision-log"];
+    all.extend(crates.iter().flat_map(|name| senders(Path::new(&format!("crates/{name}/src")))));
 
     let mut listed = BTreeSet::new();
     for line in OPERATIONS.iter().chain(&*OUTPUTS) {
