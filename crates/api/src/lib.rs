@@ -1,5 +1,5 @@
 //! The API layer: routes, sockets, authentication and pages. It reaches conversations only through
-//! [`shard::api::SessionRouter`], and keeps no durable state. The server exports it as `crate`.
+//! [`holdfast_shard_api::SessionRouter`], and keeps no durable state.
 //!
 //! It imports `integrations`, the layers below it and the feature crates, but not `shard`. Start at
 //! [`public`], and then read `acts/handlers.rs`.

@@ -135,7 +135,7 @@ pub(super) fn held() -> impl Strategy<Value = Held> {
     })
 }
 
-/// A few kinds of event; the tests of `store::codec` cover all of them.
+/// A few kinds of event; the tests of `holdfast_domain::stored` cover all of them.
 pub(super) fn event() -> impl Strategy<Value = Event> {
     let what = prop_oneof![
         session_init().prop_map(EventKind::Created).boxed(),
