@@ -8,7 +8,6 @@
 //!
 //! | Module | Purpose |
 //! |---|---|
-//! | [`scenes`] | Runs flows on a simulated clock, for `holdfast flow test` and the console |
 //! | [`http`] | Bodies, parameters, page sizes, the budget for unread output, and the queues of exports |
 //! | [`auth`] | Tokens, keys, passwords, single sign-on and rate limits |
 //! | [`responses`] | Standard responses: parsing, search and rendering |
