@@ -63,8 +63,8 @@ fn markup(text: &[u8], at: usize) -> Option<usize> {
         rest @ [sign @ (b'*' | b'_' | b'~'), ..] => {
             let width = rest.iter().take(MARKER_BYTES + 1).take_while(|byte| *byte == sign).count();
             let sides = [*text[..at].last().unwrap_or(&b' '), *rest.get(width).unwrap_or(&b' ')];
-            // As in `2*3`, `a_b` and `2 * 3`.
-            let is_content = width == 1 && sides.iter().all(u8::is_ascii_alphanumeric)
+            // As in `a_b` and `2 * 3`. Only a star can emphasize part of a word.
+            let is_content = width == 1 && *sign != b'*' && sides.iter().all(u8::is_ascii_alphanumeric)
                 || sides.iter().all(u8::is_ascii_whitespace);
             (width <= MARKER_BYTES && sides[0] != *sign && !is_content).then_some(width)
         }
