@@ -33,7 +33,7 @@ pub struct Channel {
     /// The name that staff see. By default the name of the table.
     #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
-    /// Time for a reply in the inbox, in opening hours. By default the service's.
+    /// Time for a reply in the inbox, in opening hours. By default the queue's or the service's.
     #[key(DEADLINE, group = Deadlines)]
     pub reply_target: Option<u64>,
     /// The base URL of the provider's API, for a proxy or a simulator. By default the provider's own.

@@ -2,7 +2,7 @@
 
 use holdfast_base::limits;
 
-use super::deadlines::ReplyDeadlines;
+use super::deadlines::{DEADLINE, ReplyDeadlines};
 use super::skill::{SKILL_LEVEL_MAX, SkillLevels, required_skills};
 use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, Items, Reference, SECOND, TITLE};
 use crate::center::reader::{Section, Table};
@@ -31,6 +31,10 @@ pub struct Queue {
     /// An agent who serves several queues is offered customers from the one with the highest priority first.
     #[key(Integer(-1_000_000..=1_000_000), always, group = Basics)]
     pub priority: i32,
+    /// The inbox assigns conversations to available agents until each has this many open. With 0, agents take
+    /// them themselves.
+    #[key(Integer(0..=100), group = Basics, level = 7)]
+    pub assign_up_to: u32,
     /// The skills that an agent needs, each with its lowest level: `{ contracts = 3 }`.
     #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)), group = Basics)]
     pub skills: SkillLevels,
@@ -67,6 +71,13 @@ pub struct Queue {
     /// A customer who leaves within this time does not count against the service level or abandon rate.
     #[key(Duration(0..=HOUR), default = 5 * SECOND, group = Deadlines)]
     pub short_abandon: u64,
+    /// The opening hours in which reply times count. By default the service's, which still decide when
+    /// customers can chat.
+    #[key(Reference("hours"), group = Deadlines, level = 7)]
+    pub hours: Option<String>,
+    /// Time for a reply in the inbox, in opening hours. By default the service's.
+    #[key(DEADLINE, group = Deadlines, level = 7)]
+    pub reply_target: Option<u64>,
     /// Overrides the reply deadlines of the service.
     #[key(flatten)]
     pub deadlines: ReplyDeadlines,

@@ -141,7 +141,7 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
           { step = "agent", queue = "support" },
         ]"#;
     let mut play = with(flow);
-    let tag = holdfast_config::center::Tag { title: None, units: Vec::new() };
+    let tag = holdfast_config::center::Tag::default();
     play.center.tags.extend(["vip", "refund"].map(|name| (name.to_owned(), tag.clone())));
     let mut play = create(play);
     let first = link(&play, true, 5);

@@ -27,9 +27,9 @@ main = [
 fn configured(mut play: Play) -> Play {
     let numbered = (0..TAGS_MAX).map(|number| format!("t{number}"));
     for name in numbered.chain(["refund".into(), "vip".into()]) {
-        play.center.tags.insert(name, Tag { title: None, units: Vec::new() });
+        play.center.tags.insert(name, Tag::default());
     }
-    play.center.tags.insert("foreign".into(), Tag { title: None, units: vec!["other".into()] });
+    play.center.tags.insert("foreign".into(), Tag { units: vec!["other".into()], ..Tag::default() });
     play
 }
 
