@@ -158,6 +158,7 @@ class Tour:
         entry, wording = "/v1/responses/entries?name=thanks", {"text": {"": "Thank you"}}
         staff.request(f"PUT {entry}", KEY, 200, base(staff, "/v1/responses"), json=wording)
         staff.request("GET /v1/responses/entries", KEY)
+        staff.request("POST /v1/tags", KEY, json={"title": "Outage"})
         staff.request(f"GET /v1/responses?session={self.session}", self.agent)
         staff.request(f"DELETE {entry}", KEY, 200, base(staff, "/v1/responses"))
         staff.request(f"POST {self.path}/response-files?response=terms", self.agent)

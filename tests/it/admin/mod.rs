@@ -27,3 +27,4 @@ mod rules;
 mod seed;
 mod staffing;
 pub mod support;
+mod tags;

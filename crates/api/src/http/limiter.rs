@@ -53,7 +53,8 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
         | "/v1/admin/config/rollback"
         | "/v1/admin/config/undo"
         | "/v1/admin/flows/{name}/convert"
-        | "/v1/admin/flows/{name}/trial" => Some(&CONFIGURATION),
+        | "/v1/admin/flows/{name}/trial"
+        | "/v1/tags" => Some(&CONFIGURATION),
         "/v1/admin/knowledge/import" | "/v1/knowledge/import" | "/v1/knowledge/restore" => Some(&IMPORTS),
         "/v1/admin/rules/backtest" => Some(&BACKTESTS),
         _ => None,

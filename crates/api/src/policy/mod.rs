@@ -56,6 +56,7 @@ mod sessions;
 pub(crate) mod staff;
 mod state;
 pub mod stream;
+mod tags;
 pub mod through;
 
 pub(crate) use articles::ArticleEditor;

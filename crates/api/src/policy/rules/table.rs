@@ -82,6 +82,7 @@ permissions! {
     ReportWork       [No   No   No   No   No    Unit Unit Unit] "Report external work"
     SeeChannels      [Unit Unit Unit Unit All   Unit Unit All ] "See the status of channels"
     EditResponses    [No   No   No   Unit All   No   Unit All ] "Edit standard responses and articles"
+    CreateTags       [No   No   No   Unit All   No   Unit All ] "Create a tag"
     Administer       [No   No   No   No   All   No   No   All ] "Use the admin API and the ops listener"
     UseAssist        [Own  Unit Own  Unit No    Open Unit No  ] "Use agent assist in a conversation"
     ReadInternal     [Unit Unit No   Unit All   Unit Unit All ] "Read internal articles"

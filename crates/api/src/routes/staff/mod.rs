@@ -12,6 +12,7 @@ pub(super) mod responses;
 pub(crate) mod sessions;
 pub mod sign_in;
 pub mod statistics;
+mod tags;
 mod threads;
 mod webhooks;
 mod workbins;
@@ -36,6 +37,7 @@ pub fn routes() -> Routes {
         .merge(records::routes())
         .merge(statistics::routes())
         .merge(knowledge::routes())
+        .merge(tags::routes())
         .merge(threads::routes())
         .merge(webhooks::routes())
         .merge(workbins::routes())

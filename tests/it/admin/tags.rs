@@ -1,0 +1,52 @@
+//! Supervisors create tags, and change nothing else of the configuration.
+
+use serde_json::{Value, json};
+
+use super::support::{account, admin, audit_entries, start};
+use crate::support::Agent;
+use crate::support::http::Answer;
+use crate::support::node::{Plan, center};
+
+const UNITS: &str = "[unit.bikes]\n[unit.boats]\n[tag.outage]\ntitle = 'Outage'\nunits = ['boats']\n";
+
+async fn create(caller: &Agent, tag: Value) -> Answer {
+    caller.request("POST", "/v1/tags").json(&tag).send().await
+}
+
+#[tokio::test]
+async fn a_supervisor_creates_a_tag_for_their_units_and_nothing_else() {
+    let staff = account("kim", "supervisor", "bikes") + &account("lou", "agent", "bikes");
+    let node = start(&format!("{UNITS}{staff}")).await;
+    let (kim, lou) = (Agent::sign_in(&node, "kim").await, Agent::sign_in(&node, "lou").await);
+    let outage = json!({"title": "Outage", "priority": 10});
+    assert_eq!(create(&lou, outage.clone()).await.code(), "not_allowed");
+    for _ in 0..2 {
+        assert_eq!(create(&kim, outage.clone()).await.good(), json!({"tag": "outage-2"}));
+    }
+    let stored = admin(&node, "GET", "/v1/admin/config/tag/outage-2").send().await.good();
+    assert_eq!(stored["values"], json!({"title": "Outage", "priority": 10, "units": ["bikes"]}));
+    let entries = audit_entries(&node, "action=config_change").await;
+    assert_eq!((&entries[0]["actor"], &entries[0]["object"]), (&json!("kim"), &json!("tag:outage-2")));
+
+    for (tag, field) in [
+        (json!({"title": "outage", "priority": 1}), "title"),
+        (json!({"title": " "}), "title"),
+        (json!({"title": "a".repeat(1_000)}), "title"),
+        (json!({"title": "Late", "priority": 1_001}), "priority"),
+    ] {
+        assert_eq!(create(&kim, tag).await.json()["field"], field);
+    }
+    assert_eq!(create(&kim, json!({"title": "Late", "units": ["boats"]})).await.status / 100, 4);
+    let edits = json!({"edits": [{"section": "tag", "name": "late", "create": true}]});
+    let change = kim.request("POST", "/v1/admin/config/changes").header("if-match", "2").json(&edits);
+    assert_eq!(change.send().await.code(), "not_allowed");
+    assert_eq!(admin(&node, "GET", "/v1/admin/config").send().await.good()["version"], 2);
+}
+
+#[tokio::test]
+async fn a_tag_does_not_raise_the_storage_level() {
+    let node = Plan::new().center(&center()).at_level_6().start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    assert_eq!(create(&sue, json!({"title": "Outage", "priority": 10})).await.code(), "level_too_low");
+    create(&sue, json!({"title": "Outage"})).await.good();
+}
