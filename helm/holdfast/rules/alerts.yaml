@@ -231,6 +231,14 @@ groups:
           summary: A node is much slower than its peers.
           description: '{{ $labels.instance }} has given up its shards, and sends its clients elsewhere.'
           runbook_url: docs/runbook/alerts.md#holdfastnodeslow
+      - alert: HoldfastOverloaded
+        expr: sum by (namespace, job, reason) (rate(holdfast_shed_total{reason=~"overload_.*"}[1m])) > 0
+        for: 90s
+        labels: {severity: warning}
+        annotations:
+          summary: The nodes have more work than they can do.
+          description: '{{ $labels.job }} rejects {{ $value | humanize }} requests per second; reason: {{ $labels.reason }}.'
+          runbook_url: docs/runbook/alerts.md#holdfastoverloaded
       - alert: HoldfastNodeIsolated
         expr: holdfast_isolated == 1 unless holdfast_slow == 1
         for: 2m
@@ -345,7 +353,7 @@ groups:
           description: Requests to {{ $labels.surface }} of {{ $labels.job }} returned a server error.
           runbook_url: docs/runbook/alerts.md#holdfastrequestsfail
       - alert: HoldfastTurnsAway
-        expr: sum by (namespace, job, reason) (rate(holdfast_shed_total[5m])) > 1
+        expr: sum by (namespace, job, reason) (rate(holdfast_shed_total{reason!~"overload_.*"}[5m])) > 1
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -256,6 +256,17 @@ tests:
         eval_time: 58m
         exp_samples:
           - {labels: '{alertname="HoldfastRequestsFail", severity="warning", job="bad"}', value: 1}
+  - name: a lasting overload, and a short surge
+    interval: 15s
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_shed_total{reason="overload_new",job="bad"}', values: 0+0x8 100+100x80}
+      - {series: 'holdfast_shed_total{reason="overload_new",job="good"}', values: 0+0x11 900+0x80}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="HoldfastOverloaded", severity="warning", job="bad"}', value: 1}
   - name: a flood, and a few who are too quick
     interval: 1m
     input_series:

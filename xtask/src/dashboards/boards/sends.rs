@@ -38,6 +38,15 @@ pub const BOARD: Board = Board {
                     ],
                 ),
                 lines(
+                    ("Overload", "reqps"),
+                    "Requests rejected because work piles up, by node. New conversations are rejected first.",
+                    &[(
+                        r#"sum by (instance, reason) (rate(holdfast_shed_total{reason=~"overload_.*"}[$__rate_interval])) > 0"#,
+                        "{{instance}} {{reason}}",
+                    )],
+                )
+                .quiet("no overload"),
+                lines(
                     ("Changes stored", "wps"),
                     "Changes acknowledged by owners, by node, including those of agents and timers.",
                     &[(
