@@ -8,7 +8,7 @@ use crate::session::event::{
     ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, DeliveryOutcome, Event, EventKind,
     MessageRedacted, Proposal,
 };
-use crate::session::state::action::{ActionState, PastWrite, WRITES_MAX, digest};
+use crate::session::state::action::{ActionState, PastWrite, WRITES_MAX, digest, is_once};
 use crate::session::{ActionStage, OpenAction, Phase, Session};
 
 impl Session {
@@ -25,6 +25,9 @@ impl Session {
             (ActionStep::Proposed(proposal), _) => {
                 let bot = bot.filter(|bot| event.by == Actor::Party(*bot));
                 state.proposals = state.proposals.saturating_add(u32::from(bot.is_some()));
+                if bot.is_none() && event.id.as_ref().is_some_and(is_once) {
+                    state.ran_once.push(action.action.clone());
+                }
                 if !proposal.receiver.is_empty() {
                     let open = OpenAction { bot, ..OpenAction::new(event, &action.action, proposal) };
                     state.paused = state.open.replace(open);

@@ -1,13 +1,18 @@
 //! The actions' part of a session's state. It is apart from the flow's step, so that it outlives the bot.
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::types::{PartyId, Seq, Time};
+use holdfast_base::types::{MessageId, PartyId, Seq, Time};
 
 use crate::session::Session;
 use crate::session::event::Proposal;
 
 /// The successful writes that are remembered. Beyond that, every write counts as a repetition.
 pub(crate) const WRITES_MAX: usize = 64;
+/// The actions that may run under an id with [`ONCE_ID_PREFIX`]. Beyond that, every one counts as done.
+const ONCE_MAX: usize = 64;
+/// Marks the id of a run that several people may request, such as a desk's own lookup. Ids are per sender, so
+/// an equal id alone would not prevent a second run.
+const ONCE_ID_PREFIX: &str = "once-";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ActionState {
@@ -30,6 +35,13 @@ pub(crate) struct ActionState {
     /// The latest event of the open conversation which reported that a write has failed, or may have.
     #[store(7, level = 7)]
     pub(crate) last_failure: Option<Seq>,
+    /// The actions that have run under an id with [`ONCE_ID_PREFIX`].
+    #[store(8, level = 7)]
+    pub(crate) ran_once: Vec<String>,
+}
+
+pub(crate) fn is_once(id: &MessageId) -> bool {
+    id.0.starts_with(ONCE_ID_PREFIX)
 }
 
 /// An action that has not ended.
@@ -132,6 +144,11 @@ impl Session {
     /// Whether the flow's bot waits for the end of its action, and so gets no turn.
     pub(crate) fn is_bot_held(&self) -> bool {
         self.open_action().is_some_and(|open| open.bot.is_some() && open.bot == self.flow_bot())
+    }
+
+    pub(crate) fn has_run_once(&self, name: &str) -> bool {
+        let names = self.actions.as_ref().map_or(&[][..], |actions| &actions.ran_once);
+        names.len() >= ONCE_MAX || names.iter().any(|it| it == name)
     }
 
     /// Whether the same write has already succeeded.

@@ -72,7 +72,8 @@ async fn list_actions(state: SharedState, caller: Caller, Session(session): Sess
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct RunAction {
-    /// The caller's idempotency ID for this request. Without one, a retry runs the action again.
+    /// The caller's idempotency ID for this request. Without one, a retry runs the action again. If it starts
+    /// with `once-`, nothing happens if anyone has run the action in this conversation with such an ID.
     id: Option<String>,
     action: String,
     /// They must match the action's `parameters`.

@@ -14,6 +14,7 @@ use crate::session::event::{
 };
 use crate::session::input::ActRequest;
 use crate::session::sanitize::storable;
+use crate::session::state::action::is_once;
 use crate::session::waiting::returned;
 use crate::session::{ActionStage, Decision, DecisionContext, Phase, Rejection, Session};
 
@@ -116,6 +117,9 @@ impl DecisionBuilder<'_> {
             self.state.open_action().is_some_and(|open| (open.seq, open.stage) == (*proposal, stage))
         };
         match command {
+            ActionCommand::Run { action, .. } if is_once(id) && self.state.has_run_once(action) => {
+                return person.map(drop);
+            }
             ActionCommand::Run { action, arguments } => self.run_action(person?, action, arguments)?,
             ActionCommand::Approve { proposal } | ActionCommand::Decline { proposal }
                 if !is_at(proposal, ActionStage::Approval) =>

@@ -259,6 +259,20 @@ fn an_agent_can_look_something_up_before_approving() {
 }
 
 #[test]
+fn a_run_with_a_once_id_happens_once_whoever_requests_it() {
+    let mut play = awaiting_approval();
+    let starts = |play: &mut Play, who: &str, id: &str| {
+        let act = Act::Action(ActionCommand::Run { action: "order".into(), arguments: "{}".into() });
+        let id = MessageId(id.into());
+        play.input(&Input::Request(ActRequest { by: play.by(who), id, after: None, act }));
+        play.sent().inspect(|_| _ = play.report(CallOutcome::Ok, "")).is_some()
+    };
+    assert!(starts(&mut play, "eve", "once-order"));
+    assert!(!starts(&mut play, "sam", "once-order"));
+    assert!(starts(&mut play, "sam", "refresh"));
+}
+
+#[test]
 fn staff_cannot_close_before_an_approval_and_one_that_nobody_decides_needs_a_follow_up() {
     let mut play = awaiting_approval();
     play.script("+1s eve says Your refund is approved.");
