@@ -8,12 +8,13 @@ import { actionTitle } from "../staff/choices.ts";
 import { actorName } from "../staff/describeCenter.ts";
 import { stepText } from "./lines.ts";
 import { RunDetails } from "./RunDetails.tsx";
-import { runsOf } from "./runs.ts";
+import { isLookup, runsOf } from "./runs.ts";
 
 export function ActionLine({ model, event }: { model: ConversationView; event: EventOf<"action"> }) {
   const isOpen = useSignal(false);
   const step = stepText(event, actorName(event, model));
   const text = `${isolate(actionTitle(event.action))}: ${step}`;
+  if (event.step === "proposed" && isLookup(event)) return null;
   if (event.step !== "ended") return step ? <p class="event">{text}</p> : null;
   const run = isOpen.value && runsOf(model.events.value).find(({ proposed }) => proposed.seq === event.proposal);
   return (

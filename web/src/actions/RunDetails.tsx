@@ -24,7 +24,7 @@ export function Arguments({ run: { proposed }, schema }: { run: Run; schema?: un
 export function Result({ run: { ended } }: { run: Run }) {
   return (
     <>
-      {ended?.result && <Values value={parseShown(ended.result)} />}
+      {ended?.result && <Values value={parseShown(ended.result)} isResult />}
       {ended?.is_cut && <p class="soft small-text">{t("cut")}</p>}
     </>
   );

@@ -41,3 +41,16 @@ test("arguments and results are shown as plain text", () => {
   expect([...box.querySelectorAll("bdi")].map(({ textContent }) => textContent)).toEqual([text, "\\u202e19", '{"cut": ']);
   expect(box.querySelector("bdi *")).toBeNull();
 });
+
+test("a result's lists of objects are tables, and only its https values are links", () => {
+  const others = ["http://shop.example/7", "javascript:alert(1)", "https://shop.example@other.example/", "see https://a.example"];
+  const orders = [{ order: "7", tracking: "https://parcels.example/7", items: [{ name: "Lamp" }] }, { total: 5 }];
+  const proposed = { ...PROPOSED, arguments: JSON.stringify({ url: "https://other.example/" }) };
+  const box = document.createElement("div");
+  for (const run of runsOf(events(proposed, { step: "ended", outcome: "ok", result: JSON.stringify({ orders, others }) })))
+    render(<RunDetails run={run} />, box);
+  const texts = (selector: string) => [...box.querySelectorAll(selector)].map(({ textContent }) => textContent);
+  expect(texts("th")).toEqual(["Order", "Total", "Name"]);
+  expect(texts("td > bdi")).toEqual(["7", "–", "Lamp", "–", "5"]);
+  expect([...box.querySelectorAll("a")].map(({ href }) => href)).toEqual(["https://parcels.example/7"]);
+});

@@ -44,6 +44,10 @@ export function runsOf(events: readonly Event[]): Run[] {
   return [...runs.values()];
 }
 
+/** Whether it reads the verified customer's data, without any other argument. */
+export const isLookup = ({ effect, arguments: given, bound }: Step<"proposed">): boolean =>
+  effect === "read" && given === "{}" && Object.keys(bound).length > 0;
+
 /** Text that is not JSON stays text. A number keeps its digits if the browser can supply them, so that no ID is rounded. */
 export function parseShown(text: string): unknown {
   try {

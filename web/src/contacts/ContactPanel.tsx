@@ -7,6 +7,7 @@ import { availableTags } from "../staff/choices.ts";
 import { ErrorLine } from "../staff/parts/FormDialog.tsx";
 import { Menu } from "../staff/parts/Menu.tsx";
 import { Tags } from "../staff/parts/Tags.tsx";
+import { tint } from "../staff/parts/tint.ts";
 import { problemText, useAction } from "../staff/requests.ts";
 import { Avatar, Button, EditIcon } from "../ui/index.tsx";
 import { EditDialog, FindDialog, MergeDialog } from "./deferred.ts";
@@ -30,6 +31,8 @@ interface ShownConversation {
   name: string;
   unit?: string | undefined;
   attributes: Attributes;
+  /** The attributes for which the conversation has a row of its own. */
+  hidden?: string[];
   /** The agent started it, so it does not open its contact. */
   isOwnStart?: boolean;
   /** Changes when the CRM links may have changed. */
@@ -45,7 +48,9 @@ interface ContactPanelProps {
   status?: ComponentChildren;
   /** Buttons below the name. */
   actions?: ComponentChildren;
-  /** Rarely used buttons, below the profile. */
+  /** Sections between the profile and the history. */
+  sections?: ComponentChildren;
+  /** Rarely used buttons, at the end. */
   rareActions?: ComponentChildren;
   readOnly?: boolean;
   /** The conversation of the history that is being read. */
@@ -62,6 +67,7 @@ export function ContactPanel({
   conversation,
   status,
   actions,
+  sections,
   rareActions,
   readOnly = false,
   selected,
@@ -76,7 +82,8 @@ export function ContactPanel({
   const attributes = profile ? attributesOf(profile, conversation?.attributes) : (conversation?.attributes ?? {});
   const name = profile?.attributes["name"] ?? conversation?.name ?? (profile ? contactName(profile) : "");
   const rows = Object.entries(attributes).filter(
-    ([key, value]) => !(key === "name" && value === name) && !repeatsIdentifier(key, value, identifiers),
+    ([key, value]) =>
+      !(key === "name" && value === name) && !conversation?.hidden?.includes(key) && !repeatsIdentifier(key, value, identifiers),
   );
   // Otherwise, an agent could read any contact by starting a conversation with its address.
   const isRejected = problem?.code === "not_allowed" && problem.details.field === "through";
@@ -87,7 +94,7 @@ export function ContactPanel({
     <>
       <section class="contact-section contact-profile" data-contact={profile?.contact_id}>
         <div class="row who">
-          <Avatar name={name} class="big" />
+          <Avatar name={name} class={`big ${tint(name)}`} />
           <div class="grow">
             <h2 dir="auto">{name}</h2>
             {status}
@@ -124,13 +131,10 @@ export function ContactPanel({
           onChange={canEdit ? (change) => void run(() => contact.changeTags(change)) : undefined}
         />
         {conversation && <Links session={conversation.session} revision={conversation.revision} />}
-        <div class="contact-actions">
-          {rareActions}
-          {profile && <PrivacyMenu of={{ contact: profile.contact_id }} />}
-        </div>
         {isHidden && !readOnly && <p class="small-text soft">{tContact("notRouted")}</p>}
         <ErrorLine text={error.value || (problem && !readOnly && !isHidden ? problemText(problem) : "")} />
       </section>
+      {sections}
       <Related
         title={tContact("duplicates.title")}
         contacts={profile?.duplicates ?? []}
@@ -146,6 +150,10 @@ export function ContactPanel({
       />
       <History contact={contact} session={conversation?.session} selected={selected} onOpen={onOpen} />
       <Notes contact={contact} session={conversation?.session} readOnly={readOnly} />
+      <div class="contact-actions rare">
+        {rareActions}
+        {profile && <PrivacyMenu of={{ contact: profile.contact_id }} />}
+      </div>
       <Dialogs contact={contact} conversation={conversation} open={dialog.value} onChange={(next) => (dialog.value = next)} />
     </>
   );

@@ -36,6 +36,8 @@ function withNames(event: Event, model: ConversationView): Event {
 
 /** The `joined` event already shows that an agent was offered the conversation and accepted it. */
 const HIDDEN = ["offered", "assigned"];
+/** The header and the side panel show the current value of this userdata. */
+const SHOWN_BESIDE = /^(system\.(language|locale|reference)|customer\.language)$/;
 
 export const describeWithNames: DescribeEvent = (event, model) => {
   if (["joined", "left", "closed"].includes(event.type) && importedData(model.events.peek()))
@@ -44,6 +46,7 @@ export const describeWithNames: DescribeEvent = (event, model) => {
   if (text !== undefined) return text;
   if (event.type === "data" && event.set?.[DEFERRED]) return describeDeferral(event.set);
   if (event.type === "data" && event.set?.["system.knowledge"]) return null;
+  if (event.type === "data" && Object.keys(event.set ?? {}).every((key) => SHOWN_BESIDE.test(key))) return null;
   // A wait that starts with this event is not the previous conversation's.
   if (event.type === "data" && Number(event.set?.["system.returned_wait"]) < Date.parse(event.at))
     return tStaff("event.waitReturned");

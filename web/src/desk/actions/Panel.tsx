@@ -19,24 +19,32 @@ import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
+import { Lookup, loadsByItself } from "./Lookup.tsx";
 import { explain, useAvailable } from "./requests.ts";
 
 export function ActionPanel({ one }: { one: Conversation }) {
   const actions = useAvailable(one.session);
   const runs = runsOf(one.model.events.value);
-  if (actions.length === 0) return null;
+  const forms = actions.filter((action) => !loadsByItself(action));
   return (
-    <section aria-label={t("actions")}>
-      <h2>{t("actions")}</h2>
-      {actions.map((action) => (
-        <Item
-          key={action.name}
-          session={one.session}
-          action={action}
-          runs={runs.filter(({ proposed }) => proposed.action === action.name)}
-        />
+    <>
+      {actions.filter(loadsByItself).map((action) => (
+        <Lookup key={action.name} one={one} action={action} runs={runs} />
       ))}
-    </section>
+      {forms.length > 0 && (
+        <section aria-label={t("actions")}>
+          <h2>{t("actions")}</h2>
+          {forms.map((action) => (
+            <Item
+              key={action.name}
+              session={one.session}
+              action={action}
+              runs={runs.filter(({ proposed }) => proposed.action === action.name)}
+            />
+          ))}
+        </section>
+      )}
+    </>
   );
 }
 

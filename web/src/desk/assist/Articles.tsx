@@ -10,6 +10,7 @@ import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText, useResource } from "../../staff/requests.ts";
 import { Button, EyeOffIcon } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
+import { languageOf } from "../state/facts.ts";
 import { tAssist as t } from "./i18n.ts";
 import { insert } from "./state.ts";
 
@@ -26,6 +27,7 @@ export function Articles({ one }: { one: Conversation }) {
   const { data, problem } = useResource(
     async () => (query ? callStaff("POST /v1/sessions/{session}/assist/articles", options) : null),
     JSON.stringify(options),
+    languageOf(one.facts.value),
   );
   return (
     <section class="assist-articles" aria-label={t("articles")}>

@@ -1,17 +1,16 @@
 /** Drafts, summaries and translations above the composer. Nothing is sent or stored until the agent confirms it. */
 
-import { useMemo } from "preact/hooks";
 import { Text } from "../../conversation/index.ts";
-import { CUSTOMER_LANGUAGES, language, languageName } from "../../i18n/index.ts";
+import { language } from "../../i18n/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
+import { LanguageSelect } from "../side/Language.tsx";
 import type { Conversation } from "../state/conversation.ts";
+import { languageOf } from "../state/facts.ts";
 import { Article } from "./Articles.tsx";
 import { tAssist as t } from "./i18n.ts";
 import { draftReply, explain, insert, queued, type Suggestion, stateOf, summarize, translate } from "./state.ts";
-
-const MORE_LANGUAGES = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
 
 interface AssistBarProps {
   one: Conversation;
@@ -21,9 +20,8 @@ interface AssistBarProps {
 
 export function AssistBar({ one, onSend }: AssistBarProps) {
   const { suggestion, target, translatesIncoming } = stateOf(one.model);
-  const { data, contact } = one.facts.value;
   const typed = one.draft("all").value;
-  const to = target.value || data["customer.language"] || contact["language"] || language.value;
+  const to = target.value || languageOf(one.facts.value) || language.value;
   const request = async (pending: Suggestion, work: () => Promise<Partial<Suggestion>>) => {
     suggestion.value = pending;
     const isWanted = () => suggestion.peek() === pending;
@@ -68,7 +66,8 @@ export function AssistBar({ one, onSend }: AssistBarProps) {
             >
               {t("translation.go")}
             </Button>
-            <Languages
+            <LanguageSelect
+              label={t("translation.language")}
               chosen={to}
               onChoose={(code) => {
                 target.value = code;
@@ -79,27 +78,6 @@ export function AssistBar({ one, onSend }: AssistBarProps) {
         )}
       </div>
     </div>
-  );
-}
-
-function Languages({ chosen, onChoose }: { chosen: string; onChoose: (code: string) => void }) {
-  const options = useMemo(() => {
-    const codes = new Set([chosen, ...CUSTOMER_LANGUAGES, ...MORE_LANGUAGES]);
-    return [...codes].map((code) => ({ code, name: languageName(code) })).sort((a, b) => a.name.localeCompare(b.name));
-  }, [chosen]);
-  return (
-    <select
-      class="field"
-      aria-label={t("translation.language")}
-      value={chosen}
-      onChange={({ currentTarget }) => onChoose(currentTarget.value)}
-    >
-      {options.map(({ code, name }) => (
-        <option key={code} value={code}>
-          {name}
-        </option>
-      ))}
-    </select>
   );
 }
 

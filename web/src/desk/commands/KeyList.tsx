@@ -33,7 +33,7 @@ const LABELS: Record<KeyName, Parameters<typeof tDesk>[0]> = {
 
 /** False for the key of a feature that is not configured. */
 function isAvailable(name: KeyName): boolean {
-  if (name === "park" || name === "sendAndPark") return choices.value?.services.some(mayPark) ?? false;
+  if (name === "park" || name === "sendAndPark") return hasInbox() || !!choices.value?.services.some(mayPark);
   if (name === "sendAndComplete") return hasInbox();
   if (name === "tag") return availableTags().length > 0;
   return true;

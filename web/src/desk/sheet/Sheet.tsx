@@ -31,7 +31,7 @@ import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { isOverdue, isServing, isWithBot } from "../state/facts.ts";
+import { isOverdue, isServing, isWithBot, REFERENCE } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
@@ -62,6 +62,7 @@ const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   end_consult: "colleague.remove",
   park: "park.go",
   tags: "tags.title",
+  data: "language.title",
 };
 
 function explain(problem: ProblemDetails, { frame }: OutboxEntry): string {
@@ -114,6 +115,11 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
         <ConversationTags desk={desk} one={one} />
         <span class="grow" />
         {replyDue && <span class="soft">{tDesk("sheet.replyDue", { due: dayAndTime(replyDue) })}</span>}
+        {data[REFERENCE] && (
+          <bdi class="reference soft" title={tDesk("sheet.reference")}>
+            {data[REFERENCE]}
+          </bdi>
+        )}
       </div>
       {q && <Matches one={one} q={q} />}
       {thread && <Thread one={one} thread={thread} />}
@@ -201,6 +207,7 @@ function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
       .catch((problem) => (desk.trouble.value = problemText(problem)));
   return (
     <Tags
+      creates
       id={TAGS}
       label={tDesk("tags.title")}
       addLabel={tDesk("tags.add")}

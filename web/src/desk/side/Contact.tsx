@@ -1,5 +1,7 @@
 /** The customer's contact. */
 
+import type { ComponentChildren } from "preact";
+import { SUBJECT } from "../../channels/email.ts";
 import { BlockControl, bareAddress, NewMessageButton, readChannel } from "../../channels/index.ts";
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
 import { shortDay } from "../../i18n/index.ts";
@@ -9,10 +11,22 @@ import { useResource } from "../../staff/requests.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
+import { LANGUAGE, REFERENCE } from "../state/facts.ts";
 import { useHidesHistory } from "../state/history.ts";
+import { Language } from "./Language.tsx";
 import { Verification } from "./Person.tsx";
 
-export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
+/** The header and the language picker show these. */
+const SHOWN_ELSEWHERE = [SUBJECT, REFERENCE, LANGUAGE, "system.language", "system.locale"];
+
+interface ContactProps {
+  desk: Desk;
+  one: Conversation;
+  /** Sections between the profile and the history. */
+  children: ComponentChildren;
+}
+
+export function Contact({ desk, one, children }: ContactProps) {
   const { link, nick, unit, contact: attributes, data, phase, channel, invitedAs, isClosed, inbox } = one.facts.value;
   const { session } = one;
   // An agent reads a contact only through a conversation that is assigned to them.
@@ -39,6 +53,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
         name: one.name,
         unit,
         attributes,
+        hidden: ["language"],
         isOwnStart: hidesHistory && !mayOpen,
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
@@ -50,6 +65,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
           <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />
         )
       }
+      sections={children}
       readOnly={!isOwn && !isSupervisor.value}
       selected={one.past.value?.session}
       onOpen={(record) => {
@@ -58,9 +74,10 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       }}
     >
       {address && <Attribute name="channel" value={bareAddress(address)} />}
-      {Object.entries(data).map(([key, value]) => (
-        <Attribute key={key} name={key} value={value} />
-      ))}
+      <Language one={one} />
+      {Object.entries(data).map(
+        ([key, value]) => !SHOWN_ELSEWHERE.includes(key) && <Attribute key={key} name={key} value={value} />,
+      )}
       {previous && (
         <Fact label={tDesk("person.previous")}>
           {agentName(previous.agent)}, {shortDay(previous.at)}

@@ -2,10 +2,11 @@
 
 import { Attribute } from "../../contacts/index.ts";
 import { isolate } from "../../i18n/index.ts";
+import { tint } from "../../staff/parts/tint.ts";
 import { Avatar, UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import type { Facts } from "../state/facts.ts";
+import { type Facts, isVerified } from "../state/facts.ts";
 
 export function Person({ one }: { one: Conversation }) {
   const { nick, contact, data } = one.facts.value;
@@ -14,7 +15,7 @@ export function Person({ one }: { one: Conversation }) {
   return (
     <section class="contact-section">
       <div class="row who">
-        <Avatar name={name} class="big" />
+        <Avatar name={name} class={`big ${tint(name)}`} />
         <div class="grow">
           <h2 dir="auto">{name}</h2>
           <Verification facts={one.facts.value} />
@@ -29,15 +30,15 @@ export function Person({ one }: { one: Conversation }) {
   );
 }
 
-export function Verification({ facts: { identity, link } }: { facts: Facts }) {
-  const isVerified = identity !== "" || link?.verified;
+export function Verification({ facts }: { facts: Facts }) {
+  const { identity } = facts;
   return (
     <p class="small-text soft row">
-      {isVerified ? <VerifiedIcon size="small" class="proved" /> : <UnverifiedIcon size="small" />}
+      {isVerified(facts) ? <VerifiedIcon size="small" class="proved" /> : <UnverifiedIcon size="small" />}
       <span class="cut">
         {identity
           ? tDesk("person.proved", { identity: isolate(identity) })
-          : tDesk(isVerified ? "person.verified" : "person.said")}
+          : tDesk(isVerified(facts) ? "person.verified" : "person.said")}
       </span>
     </p>
   );

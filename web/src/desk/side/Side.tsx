@@ -27,8 +27,15 @@ export function Side({ desk, one, isOpen, onClose }: SideProps) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
     <aside tabIndex={0} class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
       <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
-      {phase !== "taking" && service ? <Contact desk={desk} one={one} /> : <Person one={one} />}
-      {phase === "open" && audience === "all" && !!choices.value?.actions?.length && <ActionPanel key={one.session} one={one} />}
+      {phase !== "taking" && service ? (
+        <Contact desk={desk} one={one}>
+          {phase === "open" && audience === "all" && !!choices.value?.actions?.length && (
+            <ActionPanel key={one.session} one={one} />
+          )}
+        </Contact>
+      ) : (
+        <Person one={one} />
+      )}
       {phase === "open" && serviceOf(service)?.assist && <Articles one={one} />}
       {!isClosed && <People one={one} />}
       {(!desk.isActive(one.session) || view.value === "all") && !desk.only && <RecordDetails one={one} />}

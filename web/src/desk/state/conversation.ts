@@ -12,7 +12,7 @@ import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
 import { Draft as Written } from "../email/draft.ts";
 import { adoptDrafts, inheritReply, resume } from "../email/sent.ts";
-import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
+import { type Facts, follow, isActive, isReachable, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 import { afterUploads } from "./uploads.ts";
 import { CustomerWait, mayChangeWait } from "./wait.ts";
@@ -210,7 +210,8 @@ export class Conversation {
   get canPark(): boolean {
     const { value: facts } = this.facts;
     const service = serviceOf(facts.service);
-    return isServing(facts) && !!(facts.inbox || service?.async || (service?.leave_message && facts.data[DEFERRED]));
+    const isLeftMessage = service?.leave_message && facts.data[DEFERRED];
+    return isServing(facts) && !!(facts.inbox || service?.async || isLeftMessage || (service?.inbox && isReachable(facts)));
   }
 
   /** The server rejects this if the customer has written something that the page does not show yet. */

@@ -15,6 +15,9 @@ import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
  */
 export type Phase = "taking" | "open" | "wrap-up" | "done" | "reading";
 
+export const LANGUAGE = "customer.language";
+export const REFERENCE = "system.reference";
+
 export interface Here extends Party {
   away?: boolean;
 }
@@ -41,6 +44,8 @@ export interface Facts extends CenterFacts {
   data: Record<string, string>;
   /** Where unread replies are emailed while the customer is away. */
   email: { target: number; address: string } | null;
+  /** Whether the customer has registered a device for push notifications. */
+  hasDevice: boolean;
   /** The customer's verified identity; empty for an anonymous customer. */
   identity: string;
   /**
@@ -83,6 +88,7 @@ export const NOTHING: Facts = {
   contact: {},
   data: {},
   email: null,
+  hasDevice: false,
   identity: "",
   me: 0,
   audience: "all",
@@ -105,6 +111,19 @@ export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => pha
 export const isWithBot = ({ inbox, isClosed }: Facts): boolean => inbox?.why === "with_bot" && !isClosed;
 
 export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
+
+/** The language of texts for the customer, in the server's order of sources. Empty if it is unknown. */
+export const languageOf = (facts: Facts): string => facts.data[LANGUAGE] || inferredLanguage(facts);
+
+/** The language that applies unless somebody chooses one. */
+export const inferredLanguage = ({ data, contact }: Facts): string =>
+  contact["language"] || data["system.language"] || data["system.locale"] || "";
+
+export const isVerified = ({ identity, link }: Facts): boolean => identity !== "" || !!link?.verified;
+
+/** Whether a later reply may reach the customer of a live chat. The server also checks the address. */
+export const isReachable = ({ identity, hasDevice, data, contact }: Facts): boolean =>
+  !!(identity || hasDevice || ["email", "mail"].some((key) => data[`customer.${key}`] || contact[key]));
 
 export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";
 
@@ -160,6 +179,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "data":
       return { ...facts, data: merged(facts.data, event.set, event.removed) };
     case "delivery_target_added":
+      if (event.kind === "push") return { ...facts, hasDevice: true };
       return event.kind === "email" ? { ...facts, email: { target: event.target, address: event.address ?? "" } } : facts;
     case "delivery_target_removed":
       return event.target === facts.email?.target ? { ...facts, email: null } : facts;

@@ -1,0 +1,57 @@
+/** The customer's language, which texts, responses and articles follow. */
+
+import { useMemo } from "preact/hooks";
+import { Fact } from "../../contacts/index.ts";
+import { CUSTOMER_LANGUAGES, language, languageName } from "../../i18n/index.ts";
+import { tDesk } from "../i18n.ts";
+import type { Conversation } from "../state/conversation.ts";
+import { inferredLanguage, LANGUAGE, languageOf } from "../state/facts.ts";
+
+const MORE_LANGUAGES = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
+
+export function Language({ one }: { one: Conversation }) {
+  const { value: facts } = one.facts;
+  const label = tDesk("language.title");
+  if (facts.phase !== "open" || facts.audience !== "all") {
+    return languageOf(facts) ? <Fact label={label}>{languageName(languageOf(facts))}</Fact> : null;
+  }
+  const inferred = inferredLanguage(facts);
+  // The control shows a choice at once, and returns to the stored one if the server rejects it.
+  const pending = one.model.outbox.value.findLast(({ frame, state }) => frame.op === "data" && state !== "refused");
+  const data = pending ? (pending.frame["set"] as Record<string, string> | undefined) : facts.data;
+  return (
+    <Fact label={label}>
+      <LanguageSelect
+        label={label}
+        none={inferred ? tDesk("language.inferred", { name: languageName(inferred) }) : tDesk("language.unknown")}
+        chosen={data?.[LANGUAGE] ?? ""}
+        onChoose={(code) => one.request({ op: "data", ...(code ? { set: { [LANGUAGE]: code } } : { remove: [LANGUAGE] }) })}
+      />
+    </Fact>
+  );
+}
+
+interface LanguageSelectProps {
+  label: string;
+  /** The text of an option without a language. */
+  none?: string;
+  chosen: string;
+  onChoose: (code: string) => void;
+}
+
+export function LanguageSelect({ label, none, chosen, onChoose }: LanguageSelectProps) {
+  const options = useMemo(() => {
+    const codes = [...new Set([chosen, ...CUSTOMER_LANGUAGES, ...MORE_LANGUAGES])].filter(Boolean);
+    return codes.map((code) => ({ code, name: languageName(code) })).sort((a, b) => a.name.localeCompare(b.name));
+  }, [chosen, language.value]);
+  return (
+    <select class="field" aria-label={label} value={chosen} onChange={({ currentTarget }) => onChoose(currentTarget.value)}>
+      {none && <option value="">{none}</option>}
+      {options.map(({ code, name }) => (
+        <option key={code} value={code}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+}
