@@ -162,7 +162,7 @@ const STEPS = {
     await expect(page.getByRole("option", { name: /^Ben/ })).toContainText("Signed out");
     await look(page, "inbox-transfer");
     await page.getByRole("option", { name: /^Sales.*0 available/ }).click();
-    await page.getByText("Nobody in this queue can accept now.").waitFor();
+    await page.getByText("Nobody in this team can accept now.").waitFor();
     await page.keyboard.press("Escape");
   },
 

@@ -143,7 +143,7 @@ async function warmTransfer({ ann, ben, customer, session, step }) {
 async function bot({ ben, customer, session, step }) {
   await ben.setReady(true);
   await ben.button("Transfer", ben.page.locator(".sheet > header")).click();
-  await ben.page.getByRole("combobox", { name: "Queue, agent or flow step" }).fill("Payment assistant");
+  await ben.page.getByRole("combobox", { name: "Team, agent or flow step" }).fill("Payment assistant");
   await ben.page.keyboard.press("Enter");
   await ben.page.getByRole("checkbox", { name: "Offer the conversation to me afterwards", checked: true }).waitFor();
   await step(

@@ -122,10 +122,10 @@ async function drillDown(sue, api) {
 /** Returns the address of a view in which every kind of choice was made. */
 async function choices(sue, api) {
   const { page } = sue;
-  await sue.card("Queue performance").getByRole("button", { name: "Speed of answer" }).press("Enter");
+  await sue.card("Team performance").getByRole("button", { name: "Speed of answer" }).press("Enter");
   await page.locator('th[aria-sort="descending"]', { hasText: "Speed of answer" }).waitFor();
   const order = await sue
-    .card("Queue performance")
+    .card("Team performance")
     .locator('tbody tr[data-id]:not([data-id=""])')
     .evaluateAll((rows) => rows.map((row) => row.dataset.id));
   const { rows } = await api.report({ ...PERIOD, of: "queue" });

@@ -180,7 +180,7 @@ export class Agent extends ChatPage {
   /** Hands on to a colleague or a queue, with a word for them. */
   async transfer(to, note) {
     await this.panel().getByRole("button", { name: "Transfer" }).first().click();
-    await this.page.getByRole("combobox", { name: "Queue or agent" }).fill(to);
+    await this.page.getByRole("combobox", { name: "Team or agent" }).fill(to);
     await this.page.keyboard.press("Enter");
     await this.page.getByLabel("Transfer note").fill(note);
     await this.page.locator("form.transfer").getByRole("button", { name: "Transfer" }).click();

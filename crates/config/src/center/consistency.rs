@@ -50,7 +50,7 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
         let service = Some(&center.channels.get(name)?.service).filter(|service| is_synchronous(service))?;
         Some(at.problem(format!(
             "its service `{service}` is not `async`, so conversations close after minutes of silence and cannot \
-             be parked; set async = true"
+             be snoozed; set async = true"
         )))
     });
     let emails = |name: &String| center.services.get(name).is_some_and(|s| s.asynchronous.resume_email);

@@ -103,7 +103,7 @@ fn check_units(
 fn warn_of_inbox(center: &Center, rule: &Rule) -> Option<String> {
     let has_inbox = |service: &Service| center.feature_keys(service).inbox == Some(true);
     if !covered(center, rule).any(|(_, service)| has_inbox(service)) {
-        return Some("the rule needs the team inbox, but none of its services has inbox = true".to_owned());
+        return Some("the rule needs the inbox, but none of its services has inbox = true".to_owned());
     }
     let talks_first = |service: &Service| {
         center.flow_of(service).is_some_and(|(_, flow)| {

@@ -61,7 +61,7 @@ export default {
   "skipped, because the account is suspended or inactive; {}": "übersprungen, weil das Konto gesperrt oder inaktiv ist; {*}",
   "to create it anyway, ignore the status column": "ignorieren Sie die Statusspalte, um es trotzdem anzulegen",
   "the team `{}` is ignored; add a queue with that name first":
-    "das Team „{}“ wird ignoriert; legen Sie zuerst eine Warteschlange mit diesem Namen an",
+    "das Team „{}“ wird ignoriert; legen Sie zuerst ein Team mit diesem Namen an",
   "the level must be from 1 to {}, or 0 for none": "die Stufe muss 1 bis {} sein, oder 0 für keine",
   "unknown role `{}`; expected {}": "unbekannte Rolle „{}“; erlaubt sind {}",
   "single sign-on requires a sign-in provider": "Single Sign-on erfordert einen Anmeldedienst",

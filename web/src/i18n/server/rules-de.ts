@@ -27,7 +27,7 @@ export default {
     "Schritt „{}“ speichert eine Bewertung als „{}“, Berichte lesen aber „{}“; setzen Sie `survey.key` und `survey.scores`, oder ersetzen Sie den Schritt durch `ask_rating`",
   "is one too many: at most {} tags are allowed": "ist zu viel: Höchstens {} Tags sind erlaubt",
   "is one too many: unit `{}` may have at most {} links": "ist zu viel: „{}“ darf höchstens {} Links haben",
-  "its service `{}` is not `async`, so conversations close after minutes of silence and cannot be parked; set async = true":
+  "its service `{}` is not `async`, so conversations close after minutes of silence and cannot be snoozed; set async = true":
     "der Service „{}“ ist nicht asynchron, daher enden Gespräche nach Minuten der Stille und lassen sich nicht zurückstellen; schalten Sie `async` ein",
   "needs a public URL: add [messaging] with `public_url`, unless every node has the setting messaging.public_url (the chart's publicUrl)":
     "braucht eine öffentliche Adresse: Setzen Sie `messaging.public_url`",
@@ -46,7 +46,7 @@ export default {
   "has {} webhooks with `events`, but at most {} may cover one service":
     "hat {} Webhooks mit Ereignissen, erlaubt sind {} je Service",
   "must be at most {}, the largest capacity of an agent of queue `{}`, not {}":
-    "darf höchstens {} sein, die größte Kapazität eines Agenten der Warteschlange „{}“, nicht {}",
+    "darf höchstens {} sein, die größte Kapazität eines Agenten des Teams „{}“, nicht {}",
   "`{}` runs after the chat; name an earlier step": "„{}“ läuft nach dem Chat; wählen Sie einen früheren Schritt",
   "there is no step `{}` in flow `{}`{}": "es gibt keinen Schritt „{}“ im Ablauf „{}“{*}",
   "removing or renaming the channel `{}` fails its pending messages and disconnects its conversations, opt-outs and blocks; to change only what staff see, set `title`":
@@ -103,7 +103,7 @@ export default {
     "ist erforderlich, wenn weder `imap_password` noch `oauth_client_id` gesetzt ist",
   "must differ from `folder`": "muss sich von `folder` unterscheiden",
   "must name other queues than `{}`; `relax_every` lowers its levels":
-    "muss andere Warteschlangen als „{}“ nennen; deren Stufen senkt `relax_every`",
+    "muss andere Teams als „{}“ nennen; deren Stufen senkt `relax_every`",
   "`{}` is already an overflow queue above": "„{}“ ist bereits als Überlauf eingetragen",
   "must be at least `largest`": "darf nicht kleiner sein als `largest`",
   "must be longer than absent_after": "muss länger sein als `absent_after`",
@@ -125,7 +125,7 @@ export default {
   "{} raises the storage level from {} to {}; earlier releases of Holdfast can then no longer open the store":
     "{-}diese Änderung hebt die Speicherstufe von {} auf {}; ältere Versionen von Holdfast können den Speicher dann nicht mehr öffnen",
   "no agent of the queue `{}` belongs to this unit, so nobody is offered these customers":
-    "kein Agent der Warteschlange „{}“ gehört zu dieser Einheit, daher werden diese Kunden niemandem angeboten",
+    "kein Agent des Teams „{}“ gehört zu dieser Einheit, daher werden diese Kunden niemandem angeboten",
   "customers are sent to it, but it has no agents": "erhält Kunden, hat aber keine Agenten",
   "There is no version {} of the configuration.": "Es gibt keine Version {} der Konfiguration.",
   "A trial must have at most {} actions.": "Ein Probelauf darf höchstens {} Aktionen haben.",

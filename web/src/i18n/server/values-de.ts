@@ -110,7 +110,7 @@ export default {
   "must have at least 32 characters; generate it with `openssl rand -base64 32`": "muss mindestens 32 zufällige Zeichen haben",
   "must list at least one unit; the first is the home unit":
     "muss mindestens eine Einheit nennen; die erste ist die Stammeinheit",
-  "must list at most {} queues": "darf höchstens {} Warteschlangen nennen",
+  "must list at most {} queues": "darf höchstens {} Teams nennen",
   "must list at least one of agent, supervisor, admin": "muss mindestens eine Rolle nennen",
   "cannot combine `bot` with other roles{}": "ein Bot kann keine weitere Rolle haben",
   "must be the provider's https:// URL; http:// is allowed only for localhost":

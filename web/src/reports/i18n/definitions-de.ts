@@ -18,11 +18,11 @@ const de: Record<Exclude<Metric, "backlog" | "oldest_wait">, string> = {
   turned_away:
     "Gespräche, die der Ablauf vor jeder Warteschlange, jedem Agenten, jedem Bot und jeder Frage beendet hat, etwa außerhalb der Öffnungszeiten.",
   offered:
-    "Begonnene Wartevorgänge. Ein Gespräch zählt erneut, wenn es nach einer Weiterleitung oder nach dem Parken wieder wartet.",
+    "Begonnene Wartevorgänge. Ein Gespräch zählt erneut, wenn es nach einer Weiterleitung oder nach dem Zurückstellen wieder wartet.",
   answered: "Wartevorgänge, die mit der Zuweisung an einen Agenten endeten.",
   abandoned: "Wartevorgänge, bei denen der Kunde gegangen ist oder den Chat beendet hat, einschließlich kurzer Abbrüche.",
   timed_out: "Wartevorgänge, die wegen der maximalen Wartezeit oder am Ende der Öffnungszeit endeten.",
-  flow_out: "Wartevorgänge, die anders endeten, etwa durch den Wechsel in eine andere Warteschlange oder durch Parken.",
+  flow_out: "Wartevorgänge, die anders endeten, etwa durch den Wechsel in ein anderes Team oder durch Zurückstellen.",
   service_level: "Innerhalb der Zielzeit angenommen ÷ (angenommen + abgebrochen − kurze Abbrüche + abgelaufen).",
   abandon_rate: "(Abgebrochen − kurze Abbrüche) ÷ (angenommen + abgebrochen − kurze Abbrüche + abgelaufen).",
   asa: "Durchschnittliche Wartezeit der angenommenen Wartevorgänge (ASA).",
@@ -57,7 +57,7 @@ const de: Record<Exclude<Metric, "backlog" | "oldest_wait">, string> = {
   bot_messages: "Nachrichten, die Bots gesendet haben.",
   customer_messages: "Nachrichten, die Kunden gesendet haben.",
   agent_messages: "Nachrichten, die Agenten gesendet haben.",
-  csat: "Zufriedene ÷ gültige Bewertungen (CSAT). Eine Bewertung zählt beim Ende des Gesprächs, für den letzten Agenten und die letzte Warteschlange.",
+  csat: "Zufriedene ÷ gültige Bewertungen (CSAT). Eine Bewertung zählt beim Ende des Gesprächs, für den letzten Agenten und das letzte Team.",
   mean_score: "Der Mittelwert aller gültigen Bewertungen.",
   survey_answers: "Gültige Antworten von Kunden auf die Zufriedenheitsumfrage.",
   survey_satisfied: "Bewertungen, die die konfigurierte Schwelle für Zufriedenheit erreichen.",

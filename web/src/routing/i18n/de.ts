@@ -11,7 +11,7 @@ const de: RoutingTexts = {
   "routing.targets": "Offen für {targets}.",
   "routing.next": "Wird in {time} auf {target} erweitert.",
   "routing.eligible": "Geeignete Agenten: {eligible} von {signedIn} angemeldeten",
-  "routing.nobody": "Kein Agent dieser Warteschlangen ist angemeldet.",
+  "routing.nobody": "Kein Agent dieser Teams ist angemeldet.",
   "routing.chosen": {
     one: "Einziger geeigneter Agent, seit {idle} frei.",
     other: "Bester von {count} geeigneten Agenten, seit {idle} frei.",

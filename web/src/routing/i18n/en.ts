@@ -10,7 +10,7 @@ const en = {
   "routing.targets": "Open to {targets}.",
   "routing.next": "Expands to {target} in {time}.",
   "routing.eligible": "Eligible agents: {eligible} of {signedIn} signed in",
-  "routing.nobody": "No agent of these queues is signed in.",
+  "routing.nobody": "No agent of these teams is signed in.",
   "routing.chosen": {
     one: "The only eligible agent, idle for {idle}.",
     other: "Best match of {count} eligible agents, idle for {idle}.",

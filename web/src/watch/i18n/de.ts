@@ -9,8 +9,7 @@ const de: WatchTexts = {
   "filter.limitIs": "Grenze {time}",
   "wall.open": "Wandanzeige",
   "board.waits": "Die ersten Zahlen sind unterwegs.",
-  "board.partial":
-    "Ein Teil des Systems antwortet nicht. Seine Warteschlangen, Leute und Gespräche fehlen hier, bis er es wieder tut.",
+  "board.partial": "Ein Teil des Systems antwortet nicht. Seine Teams, Leute und Gespräche fehlen hier, bis er es wieder tut.",
   "board.old": "Dieser Server ist zu alt für den Monitor. Bitten Sie die Betreuer, ihn zu aktualisieren.",
 
   "tile.line": "In der Schlange",
@@ -32,14 +31,14 @@ const de: WatchTexts = {
   "backlog.team": "{count} unbetreut, heute {share} rechtzeitig",
   "inbox.channel": "Kanal",
   "tile.followUps": "Nachzuverfolgen",
-  "tile.allUnits": "in allen Ihren Warteschlangen",
+  "tile.allUnits": "in allen Ihren Teams",
   "tile.open": "Offene Gespräche",
   "tile.more": "Platz für {count} mehr",
 
-  "queues.title": "Warteschlangen",
+  "queues.title": "Teams",
   "queues.order": "die schlimmste zuerst",
-  "queues.none": "Es gibt keine Warteschlangen, die Sie sehen können.",
-  "queues.name": "Warteschlange",
+  "queues.none": "Es gibt keine Teams, die Sie sehen können.",
+  "queues.name": "Team",
   "queues.line": "Warten",
   "queues.longest": "Längste",
   "queues.hour": "Letzte Stunde",
@@ -57,7 +56,7 @@ const de: WatchTexts = {
 
   "agents.title": "Kollegen",
   "agents.signedIn": "{count} angemeldet",
-  "agents.find": "Name, Warteschlange oder Fähigkeit suchen",
+  "agents.find": "Name, Team oder Fähigkeit suchen",
   "agents.look": "Bitte nachsehen",
   "agents.room": "Bereit",
   "agents.full": "Voll",
@@ -94,7 +93,7 @@ const de: WatchTexts = {
 
   "hand.title": "{name} weitergeben",
   "hand.to": "An wen",
-  "hand.queue": "Warteschlange",
+  "hand.queue": "Team",
   "hand.colleague": "Kollege",
   "hand.note": "Ein Wort für den, der übernimmt",
   "hand.go": "Weitergeben",
@@ -114,7 +113,7 @@ const de: WatchTexts = {
   "need.how": "Melden Sie sich als Supervisor an oder bitten Sie um die Rolle. Ihre eigenen Gespräche sind im Posteingang.",
 
   "wall.title": "Wallboard",
-  "wall.everything": "Alle Warteschlangen",
+  "wall.everything": "Alle Teams",
   "today.title": "Heute",
   "today.sample": "Beispieldaten",
   "today.offered": "Eingereiht",

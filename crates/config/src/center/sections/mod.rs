@@ -102,7 +102,7 @@ pub struct Center {
     /// A skill that agents have and queues require, at a level from 1 to 5.
     #[key(named(), name = "skill")]
     pub skills: BTreeMap<String, routing::skill::Skill>,
-    /// A group workbin for parked conversations. Each agent also has a personal one.
+    /// A shared folder for snoozed conversations. Each agent also has a personal one.
     #[key(named(), name = "workbin")]
     pub workbins: BTreeMap<String, routing::workbin::Workbin>,
     /// A tag that staff, flows and bots can set on conversations and contacts.

@@ -20,7 +20,7 @@ const de: PreferenceTexts = {
   "push.failed":
     "Dieses Gerät kann nicht benachrichtigt werden. Erlauben Sie Holdfast in seinen Einstellungen Benachrichtigungen und versuchen Sie es erneut.",
   "email.none":
-    "Sie erhalten keine E-Mails über neue Arbeit, weil Ihr Konto keine E-Mail-Adresse hat. Ein Admin kann sie unter Team eintragen.",
+    "Sie erhalten keine E-Mails über neue Arbeit, weil Ihr Konto keine E-Mail-Adresse hat. Ein Admin kann sie unter Personen eintragen.",
   quiet: "Ruhezeiten",
   "quiet.hint": "Push-Nachrichten und E-Mails über neue Arbeit warten bis zu ihrem Ende.",
   "quiet.from": "Von",

@@ -8,7 +8,7 @@ const de: HistoryTexts = {
   "filter.from": "Von",
   "filter.to": "Bis einschließlich",
   "filter.agent": "Bei wem",
-  "filter.queue": "Warteschlange",
+  "filter.queue": "Team",
   "filter.service": "Dienst",
   "filter.state": "Stand",
   "filter.disposition": "Ergebnis",
@@ -81,7 +81,7 @@ const de: HistoryTexts = {
   "finds.incomplete": "Der Suchindex ist ab {time} vollständig. Ältere Treffer können fehlen.",
   "finds.unavailable": "Die Suche ist nicht verfügbar.",
   "finds.unavailableHow":
-    "Zurzeit hat kein Server einen Suchindex. Sie können weiterhin nach Datum, Person, Agent oder Warteschlange filtern.",
+    "Zurzeit hat kein Server einen Suchindex. Sie können weiterhin nach Datum, Person, Agent oder Team filtern.",
   "match.position": "Treffer {index} von {count}",
   "match.previous": "Vorheriger Treffer",
   "match.next": "Nächster Treffer",

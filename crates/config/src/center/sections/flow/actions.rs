@@ -29,7 +29,7 @@ pub enum StepAction {
     Pass,
     /// Sends a message, a link, or both.
     Say(Say),
-    /// Sets userdata, the disposition, idle timers or tags.
+    /// Sets userdata, the outcome, idle timers or tags.
     Set(Set),
     /// Asks the customer a question, and waits for the answer.
     Ask(Ask),
@@ -115,7 +115,7 @@ pub struct Set {
 pub struct SetValues {
     /// Templates by userdata key. An empty result removes the key.
     pub data: BTreeMap<String, String>,
-    /// A template for the disposition.
+    /// A template for the outcome.
     pub disposition: Option<String>,
     /// Overrides the service's timer for this chat.
     pub idle_alert_after: Option<u64>,

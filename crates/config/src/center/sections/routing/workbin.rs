@@ -9,7 +9,7 @@ use crate::center::{Center, StaffRole};
 /// A group workbin.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Workbin {
-    /// The unit whose agents may park conversations in it and resume them.
+    /// The unit whose agents may snooze conversations in it and resume them.
     #[key(Reference("unit"), required)]
     pub unit: String,
     /// Display name. By default the name of the table.

@@ -12,14 +12,14 @@ pub(super) const IDLE_CLOSE_AFTER: u64 = 6 * DAY;
 /// Asynchronous chat. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Asynchronous {
-    /// Keeps conversations open while the customer is away, and lets agents park them. `idle_alert_after` and
+    /// Keeps conversations open while the customer is away, and lets agents snooze them. `idle_alert_after` and
     /// `idle_close_after` then default to 24 hours and 6 days.
     #[key(Flag, name = "async", group = Asynchronous)]
     pub enabled: bool,
-    /// The default time until a parked conversation is due.
+    /// The default time until a snoozed conversation is due.
     #[key(Duration(SECOND..=PARK_FOR_MAX), default = DAY, group = Asynchronous)]
     pub park_for: u64,
-    /// How long the agent has to resume a conversation that a customer woke in their personal workbin, before
+    /// How long the agent has to resume a conversation that a customer woke in their personal folder, before
     /// it is routed.
     #[key(Duration(0..=HOUR), group = Asynchronous)]
     pub alert_for: u64,

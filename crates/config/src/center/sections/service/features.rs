@@ -53,6 +53,6 @@ pub struct Features {
     pub leave_message: bool,
     /// Whether it runs the built-in survey.
     pub ask_rating: bool,
-    /// Whether its asynchronous conversations enter the team inbox.
+    /// Whether its asynchronous conversations enter the inbox.
     pub inbox: bool,
 }

@@ -42,10 +42,10 @@ pub struct AccountRules {
     /// service. They have no chat text or customer data.
     #[key(Flag)]
     pub staff_push: bool,
-    /// The URL of a Slack incoming webhook, which gets the numbers of the whole team's new work.
+    /// The URL of a Slack incoming webhook, which gets the numbers of everyone's new work.
     #[key(secret(limits::URL_BYTES, check_url), empty_if_unavailable)]
     pub slack_url: Option<Secret>,
-    /// The URL of a Microsoft Teams workflow's webhook, which gets the numbers of the whole team's new work.
+    /// The URL of a Microsoft Teams workflow's webhook, which gets the numbers of everyone's new work.
     #[key(secret(limits::URL_BYTES, check_url), empty_if_unavailable)]
     pub teams_url: Option<Secret>,
     /// Encrypts the stored secrets of authenticator apps. Use at least 32 random characters in a secret file,

@@ -46,7 +46,7 @@ pub struct Agent {
     /// The agent's skills, each with a level from 1 to 5: `{ contracts = 4 }`.
     #[key(skill_levels(), group = Basics)]
     pub skills: SkillLevels,
-    /// Conversations that the agent may resume from their own workbin beyond their capacity.
+    /// Conversations that the agent may resume from their own folder beyond their capacity.
     #[key(Integer(0..=limits::RESUME_ALLOWANCE_MAX), default = 1)]
     pub resume_allowance: u32,
     /// The output of `holdfast hash-password`. Required unless a `[sign_in.NAME]` provider is configured.
@@ -58,10 +58,10 @@ pub struct Agent {
     #[key(Flag)]
     pub temporary_password: bool,
     /// The day or time of the agent's return, such as `"2027-03-01"` (UTC) or `"2027-03-01T09:00:00+01:00"`.
-    /// Until then, the team sees their waiting work at once.
+    /// Until then, colleagues see their waiting work at once.
     #[key(TITLE.check(check_day_or_time), group = Basics)]
     pub away_until: Option<String>,
-    /// Signs the agent out and rejects further sign-ins. The team sees at once what waits for them in the inbox.
+    /// Signs the agent out and rejects further sign-ins. Colleagues see at once what waits for them in the inbox.
     #[key(Flag, group = Basics)]
     pub disabled: bool,
     /// The hash of the password that the agent chose in place of the configured one. It is not in the file.
