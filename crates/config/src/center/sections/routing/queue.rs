@@ -33,7 +33,7 @@ pub struct Queue {
     pub priority: i32,
     /// The inbox assigns conversations to available agents until each has this many open. With 0, agents take
     /// them themselves.
-    #[key(Integer(0..=100), group = Basics, level = 7)]
+    #[key(Integer(0..=100), group = Basics, order = 4, level = 7)]
     pub assign_up_to: u32,
     /// The skills that an agent needs, each with its lowest level: `{ contracts = 3 }`.
     #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)), group = Basics)]
@@ -73,10 +73,10 @@ pub struct Queue {
     pub short_abandon: u64,
     /// The opening hours in which reply times count. By default the service's, which still decide when
     /// customers can chat.
-    #[key(Reference("hours"), group = Deadlines, level = 7)]
+    #[key(Reference("hours"), group = Basics, order = 2, level = 7)]
     pub hours: Option<String>,
     /// Time for a reply in the inbox, in opening hours. By default the service's.
-    #[key(DEADLINE, group = Deadlines, level = 7)]
+    #[key(DEADLINE, group = Basics, order = 3, level = 7)]
     pub reply_target: Option<u64>,
     /// Overrides the reply deadlines of the service.
     #[key(flatten)]
