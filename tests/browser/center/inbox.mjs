@@ -86,7 +86,7 @@ const STEPS = {
   async "an agent sees and changes only what the policy allows"({ ann, sue, api }) {
     for (const user of [ann, sue]) {
       await user.go("Inbox");
-      await user.go("Team");
+      await user.go("My teams");
     }
     await sue.lists([...NAMES.slice(0, 4), "Yuki Sato"]);
     await ann.lists(NAMES.slice(0, 4));
@@ -132,7 +132,7 @@ const STEPS = {
     await sue.dialog().getByLabel("Outcome").selectOption("solved");
     await sue.press("Complete", sue.dialog());
     await sue.results("Mei Chen: Completed");
-    await ann.go("Team");
+    await ann.go("My teams");
     await ann.go("Mine");
     await ann.lists([...NAMES.slice(0, 2), "Tom Becker"]);
   },

@@ -17,11 +17,12 @@ export interface Invitee extends Choice {
   warning: string;
 }
 
-/** Queues, then signed-in colleagues, then the others. */
+/** Queues, then available colleagues, then the other signed-in ones, then the rest. */
 export function transferTargets(choices: Choices | null, except = ""): Invitee[] {
   const colleagues = (choices?.agents ?? []).filter(({ agent, disabled }) => agent !== except && !disabled);
   const queues = (choices?.queues ?? []).map(({ queue }) => queueRow(queue, colleagues));
-  colleagues.sort((a, b) => Number(isSignedOut(a)) - Number(isSignedOut(b)));
+  const rank = (one: AgentChoice) => (isSignedOut(one) ? 2 : one.state === "ready" ? 0 : 1);
+  colleagues.sort((a, b) => rank(a) - rank(b));
   return [...queues.map((row) => ({ ...row, status: `${row.hint} · ${row.status}` })), ...colleagues.map(colleagueRow)];
 }
 

@@ -293,7 +293,6 @@ const de: DeskTexts = {
   "assign.title": "Gespräch zuweisen",
   "assign.me": "Mir zuweisen",
   "assign.find": "Person oder Team suchen",
-  "assign.queue": "Team, ohne Zuweisung",
   "mention.title": "Kollegen",
   "mention.hint": "Interne Notiz schreiben. Mit @ benachrichtigen Sie jemanden.",
   "mention.notifies": "Benachrichtigt {names}",

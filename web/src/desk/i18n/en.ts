@@ -288,7 +288,6 @@ const en = {
   "assign.title": "Assign this conversation",
   "assign.me": "Assign to me",
   "assign.find": "Find a colleague or team",
-  "assign.queue": "Team, unassigned",
   "mention.title": "Colleagues",
   "mention.hint": "Write an internal note. Type @ to notify a colleague.",
   "mention.notifies": "Notifies {names}",

@@ -1,7 +1,8 @@
 /** The buttons and dialogs of the bulk actions, and their results. */
 
 import { useSignal } from "@preact/signals";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { ComponentType } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
@@ -17,6 +18,8 @@ import { view } from "../state/view.ts";
 import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, take } from "./actions.ts";
 import { isFiltered } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
+import { isRunnable, ReplyDialog, type RunDialogProps, SnoozeDialog } from "./RunDialogs.tsx";
+import { continueRun, forgetRun, type Plan, startRun } from "./runs.ts";
 
 import "./inbox.css";
 
@@ -31,7 +34,7 @@ const KEEP_HOURS = [1, 4, 24];
 const SUCCESSES_SHOWN = 100;
 const HOUR_MS = 3_600_000;
 
-type BulkDialog = typeof CloseDialog;
+type BulkDialog = ComponentType<DialogProps & RunDialogProps>;
 
 /** Appears below the list while rows are selected. */
 export function BulkBar({ desk }: { desk: Desk }) {
@@ -41,8 +44,12 @@ export function BulkBar({ desk }: { desk: Desk }) {
   const entries = listed.filter(({ session }) => selected.has(session));
   // A row that has left the list cannot be deselected.
   useLayoutEffect(() => {
-    if (entries.length < bulk.selected.peek().length) bulk.selected.value = entries.map(({ session }) => session);
-  }, [listed]);
+    if (!bulk.isRunning && entries.length < bulk.selected.peek().length)
+      bulk.selected.value = entries.map(({ session }) => session);
+  }, [listed, bulk.isRunning]);
+  // A reply needs the kind of its channel.
+  const hasChoices = choices.value !== null;
+  useEffect(() => void (hasChoices && continueRun(desk).then((hasRun) => hasRun && desk.lists.refresh())), [hasChoices]);
   const isReading = useSignal(false);
   const selectAll = async () => {
     isReading.value = true;
@@ -61,6 +68,15 @@ export function BulkBar({ desk }: { desk: Desk }) {
     setOpen(null);
     await bulk.run(open?.entries ?? entries, view.peek() === "all" ? onCurrent(action) : action);
     desk.lists.refresh();
+  };
+  const start = async (rows: readonly InboxEntry[], plan: Plan) => {
+    setOpen(null);
+    await startRun(desk, rows, plan);
+    desk.lists.refresh();
+  };
+  const stop = () => {
+    bulk.stop();
+    forgetRun(desk);
   };
   return (
     <>
@@ -81,8 +97,8 @@ export function BulkBar({ desk }: { desk: Desk }) {
           />
         </div>
       )}
-      {open && <open.Dialog entries={open.entries} onRun={run} onClose={() => setOpen(null)} />}
-      <Results bulk={bulk} onChange={() => desk.lists.refresh()} />
+      {open && <open.Dialog entries={open.entries} tab={desk.tab} onRun={run} onStart={start} onClose={() => setOpen(null)} />}
+      <Results bulk={bulk} onStop={stop} onChange={() => desk.lists.refresh()} />
     </>
   );
 }
@@ -97,6 +113,16 @@ function BulkActions({
   const canChange = !isBusy && entries.some(({ status }) => status !== "closed" && status !== "follow_up");
   return (
     <div class="row" role="group" aria-label={t("actions")}>
+      {entries.some(isRunnable) && (
+        <>
+          <Button small primary disabled={isBusy} onClick={() => onOpen(ReplyDialog)}>
+            {t("reply")}
+          </Button>
+          <Button small disabled={isBusy} onClick={() => onOpen(SnoozeDialog)}>
+            {tDesk("park.go")}
+          </Button>
+        </>
+      )}
       <Button small disabled={!canChange} onClick={() => onRun(take)}>
         {t("take")}
       </Button>
@@ -207,7 +233,7 @@ function CloseDialog({ entries, onRun, onClose }: DialogProps) {
 }
 
 /** It takes the focus, because the button that started the action is now disabled. */
-function Results({ bulk, onChange }: { bulk: Bulk; onChange: () => void }) {
+function Results({ bulk, onStop, onChange }: { bulk: Bulk; onStop: () => void; onChange: () => void }) {
   const box = useRef<HTMLElement>(null);
   const [total, results] = [bulk.total.value, bulk.results.value];
   const [done, failed] = [results.filter(({ isDone }) => isDone), results.filter(({ isDone }) => !isDone)];
@@ -223,10 +249,16 @@ function Results({ bulk, onChange }: { bulk: Bulk; onChange: () => void }) {
             ? t("results.running", { number: results.length + 1, total })
             : t("results.done", { done: done.length, total })}
         </b>
-        {results.some(({ isUndoable }) => isUndoable) && (
+        {results.some(({ isUndoable }) => isUndoable) ? (
           <Button small onClick={() => bulk.undo().then(onChange)}>
             {t("undo")}
           </Button>
+        ) : (
+          bulk.isRunning && (
+            <Button small onClick={onStop}>
+              {t("results.stop")}
+            </Button>
+          )
         )}
         <Button
           bare

@@ -30,15 +30,16 @@ export const take: Action = async (entry) => {
 };
 
 /** The list does not reload during a selection, so a colleague may have accepted the conversation since. */
-async function requireUnchanged({ session, status, agent, readable }: InboxEntry): Promise<void> {
+export async function requireUnchanged({ session, status, agent, readable }: InboxEntry, except?: string): Promise<void> {
   if (!readable || status === "follow_up") return;
   const current = await callStaff("GET /v1/inbox/{session}", { path: { session } });
-  const isTaken = (current.status === "active" || (current.inbox && current.agent)) && current.agent !== agent;
-  if (isTaken) throw new Outdated(t("failed.taken", { name: isolate(agentName(current.agent ?? "")) }));
-  if (status === "parked" && (current.status === "waiting" || current.status === "open")) throw new Outdated(t("failed.woken"));
+  const isTaken = (current.status === "active" || (current.inbox && current.agent)) && ![agent, except].includes(current.agent);
+  if (isTaken) throw new Skipped(t("failed.taken", { name: isolate(agentName(current.agent ?? "")) }));
+  if (status === "parked" && (current.status === "waiting" || current.status === "open")) throw new Skipped(t("failed.woken"));
 }
 
-class Outdated extends Error {}
+/** The page has left a conversation out. The message is the reason. */
+export class Skipped extends Error {}
 
 /** Resolves to false for a live chat, which cannot be parked. */
 async function moveToWorkbin(entry: InboxEntry, agent: string, keepMs: number): Promise<boolean> {
@@ -148,6 +149,9 @@ export function explain(problem: ProblemDetails): string {
   return code === "no_target" ? t("failed.target") : staffErrorText(problem);
 }
 
+export const failureText = (problem: unknown): string =>
+  problem instanceof Skipped ? problem.message : problemText(problem, explain);
+
 interface Result {
   entry: InboxEntry;
   isDone: boolean;
@@ -165,6 +169,9 @@ export class Bulk {
   /** The number of conversations of the last action. */
   readonly total = signal(0);
 
+  /** The rows that were selected before a reload. The list may no longer have them. */
+  restored: readonly InboxEntry[] = [];
+
   private running: Promise<unknown> = Promise.resolve();
   /** When the selection began, or the last action on it did. */
   private selectedAt = 0;
@@ -181,6 +188,7 @@ export class Bulk {
   }
 
   clear(): void {
+    this.restored = [];
     this.selected.value = [];
     if (!this.isRunning) this.total.value = 0;
   }
@@ -196,11 +204,20 @@ export class Bulk {
     this.selected.value = isOn ? [...others, ...sessions] : others;
   }
 
+  restore(entries: readonly InboxEntry[]): void {
+    this.restored = entries;
+    this.selected.value = entries.map(({ session }) => session);
+  }
+
+  asSelected(entry: InboxEntry): InboxEntry {
+    return { ...entry, seq: this.seen.get(entry.session) ?? entry.seq };
+  }
+
   /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
   run(entries: readonly InboxEntry[], action: Action, atOnce = 1): Promise<unknown> {
     this.results.value = [];
     this.total.value = entries.length;
-    const remaining = entries.map((entry) => ({ ...entry, seq: this.seen.get(entry.session) ?? entry.seq })).values();
+    const remaining = entries.map((entry) => this.asSelected(entry)).values();
     const { selectedAt } = this;
     // The results name each skipped row, so a second try goes by what the list shows then.
     this.seen.clear();
@@ -211,9 +228,14 @@ export class Bulk {
     return this.running;
   }
 
+  /** Ends the action after its current conversation. The others stay selected. */
+  stop(): void {
+    this.total.value = Math.min(this.total.value, this.results.value.length + 1);
+  }
+
   /** Stops the action, and takes it back. The latest come first, because they have not closed yet. */
   async undo(): Promise<void> {
-    this.total.value = Math.min(this.total.value, this.results.value.length + 1);
+    this.stop();
     await this.running;
     const entries = this.results.value.filter(({ isUndoable }) => isUndoable).map(({ entry }) => entry);
     if (entries.length > 0) await this.run(entries.reverse(), undo, UNDONE_AT_ONCE);
@@ -225,11 +247,7 @@ export class Bulk {
       const result = await action(entry).then(
         (done): Result =>
           typeof done === "string" ? { entry, isDone: true, text: done } : { entry, isDone: true, ...done, isUndoable: true },
-        (problem): Result => ({
-          entry,
-          isDone: false,
-          text: problem instanceof Outdated ? problem.message : problemText(problem, explain),
-        }),
+        (problem): Result => ({ entry, isDone: false, text: failureText(problem) }),
       );
       this.results.value = [...this.results.value, result];
       if (result.isDone) this.select([entry.session], false);

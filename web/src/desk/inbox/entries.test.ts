@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { Choices } from "../../api/index.ts";
+import type { Choices, InboxEntry } from "../../api/index.ts";
 import { choices } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { fromBoard, matches } from "./entries.ts";
+import { BLANK, fromBoard, grouped, matches, tagsOf } from "./entries.ts";
 
 const row = (nick: string, since = "2026-12-24T12:00:00Z") => ({
   session: nick,
@@ -14,7 +14,7 @@ const row = (nick: string, since = "2026-12-24T12:00:00Z") => ({
 });
 
 test("conversations are found by state, agent and any word, whatever its accents", () => {
-  choices.value = { agents: [{ agent: "ben", nick: "Nurse Ben" }], queues: [], services: [] } as unknown as Choices;
+  choices.value = { agents: [{ agent: "ben", nick: "Nurse Ben" }], queues: [], services: [], tags: [] } as unknown as Choices;
   now.value = Date.parse("2026-12-24T12:10:00Z");
   const entries = fromBoard({
     waiting: [row("Zofia"), row("Jürgen", "2026-12-24T12:09:30Z")],
@@ -34,4 +34,24 @@ test("conversations are found by state, agent and any word, whatever its accents
   expect(found({ text: "jurgen" })).toEqual(["Jürgen"]);
   expect(found({ text: "nurse BEN" })).toEqual(["Emil"]);
   expect(found({ unit: "other" })).toEqual([]);
+});
+
+test("a group is ordered by priority, then by the longest wait", () => {
+  const entry = (nick: string, waiting_since: string, more: Partial<InboxEntry> = {}): InboxEntry => ({
+    ...BLANK,
+    session: nick,
+    nick,
+    status: "open",
+    inbox: { waiting_since, reply_by: null, unattended: true, unread: true },
+    ...more,
+  });
+  const vera = entry("Vera", "2026-12-24T12:09:00Z", { priority: 20, priority_tag: "vip", tags: ["refund"] });
+  const urgent = entry("Uma", "2026-12-24T12:08:00Z", { priority: 10, priority_tag: "urgent", tags: ["refund", "urgent"] });
+  const rows = [vera, entry("Ben", "2026-12-24T12:05:00Z"), entry("Ada", "2026-12-24T12:00:00Z"), urgent, vera];
+  expect(grouped(rows, false).flatMap(([, group]) => group.map(({ nick }) => nick))).toEqual(["Vera", "Uma", "Ada", "Ben"]);
+  expect([vera, urgent].map(tagsOf)).toEqual([
+    ["vip", "refund"],
+    ["urgent", "refund"],
+  ]);
+  expect(matches(vera, { tag: "vip" })).toBe(true);
 });

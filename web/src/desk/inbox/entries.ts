@@ -64,7 +64,8 @@ export const filtersOf = (wanted: Asked): Asked =>
 export const isFiltered = (wanted: Asked): boolean => [...FILTERS, "text"].some((name) => wanted[name]);
 
 export function matches(entry: InboxEntry, wanted: Asked): boolean {
-  const { nick, subject, preview, queue, service, tags } = entry;
+  const { nick, subject, preview, queue, service } = entry;
+  const tags = tagsOf(entry);
   const agent = entry.agent ?? entry.workbin?.match(/^agent:(.*)/)?.[1];
   const isLate = wanted["state"] === "late" && entry.status === "waiting" && waitOf(entry.at).heat === "hot";
   const isOverdue = wanted["state"] === "overdue" && entry.overdue;
@@ -90,10 +91,24 @@ function groupOf(entry: InboxEntry, isMine: boolean): Group {
   return entry.status === "waiting" ? "queued" : "live";
 }
 
-/** Live chats come first, then the longest waits. Of two entries of a conversation, the later one counts. */
+/** Of two entries of a conversation, the later one counts. */
+export const unique = (entries: readonly InboxEntry[]): InboxEntry[] => [
+  ...new Map(entries.map((entry) => [entry.session, entry])).values(),
+];
+
+/** The priority's tag comes first. It may be the contact's. */
+export const tagsOf = ({ tags, priority_tag }: InboxEntry): string[] => [
+  ...new Set(priority_tag ? [priority_tag, ...tags] : tags),
+];
+
+/** Snoozed and ended conversations keep their order by time. */
+const priorityOf = ({ status, priority = 0 }: InboxEntry): number =>
+  status === "parked" || status === "follow_up" ? 0 : priority;
+
+/** Live chats come first. Each group is ordered by priority, then by the longest wait. */
 export function grouped(entries: readonly InboxEntry[], isMine: boolean): [Group, InboxEntry[]][] {
   const since = (entry: InboxEntry) => Date.parse(waitingSince(entry) ?? entry.inbox?.last_activity ?? "") || 0;
-  const sorted = [...new Map(entries.map((entry) => [entry.session, entry])).values()].sort((a, b) => since(a) - since(b));
+  const sorted = unique(entries).sort((a, b) => priorityOf(b) - priorityOf(a) || since(a) - since(b));
   const groups = GROUPS.map((group): [Group, InboxEntry[]] => [
     group,
     sorted.filter((entry) => groupOf(entry, isMine) === group),

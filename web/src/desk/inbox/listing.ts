@@ -5,6 +5,7 @@ import type { InboxEntry } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
 import { LIST_POLL_MS } from "../state/polling.ts";
+import { unique } from "./entries.ts";
 
 export const PAGE_ENTRIES = 50;
 /** The server does not list by wait, so the page sorts and filters this many of its pages at once. */
@@ -13,6 +14,9 @@ const PAGES = 20;
 const PAGES_SELECTED = 100;
 /** Each further page delays the next poll, which bounds what a long list costs. */
 const DELAY_PER_PAGE_MS = LIST_POLL_MS / 4;
+
+/** The others are ordered by time. */
+const VIEWS_BY_PRIORITY = ["mine", "unattended", "open", "waiting"];
 
 export interface Query {
   view: string;
@@ -28,15 +32,17 @@ interface Scan {
 
 async function read(query: Query, scan: Scan) {
   const all = { entries: [] as InboxEntry[], cursor: "", partial: false };
+  const order = VIEWS_BY_PRIORITY.includes(query.view) && { order: "priority" };
   for (let count = 0; count < scan.pages; count += 1) {
-    const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } });
+    const page = await callStaff("GET /v1/inbox", { query: { ...query, ...order, cursor: all.cursor, limit: PAGE_ENTRIES } });
     all.entries.push(...page.entries);
     all.partial ||= page.partial;
     all.cursor = page.cursor ?? "";
     if (!all.cursor) break;
     scan.notBefore = Math.max(scan.notBefore, Date.now()) + DELAY_PER_PAGE_MS;
   }
-  return all;
+  // A later page repeats the prioritized rows of the first.
+  return { ...all, entries: unique(all.entries) };
 }
 
 export class Listing extends Resource<Awaited<ReturnType<typeof read>>[]> {

@@ -13,13 +13,17 @@ import { hasInbox, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../.
 import { nameAndAbsence } from "../../staff/colleagues.tsx";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { isSupervisor } from "../../staff/index.ts";
+import { tint } from "../../staff/parts/tint.ts";
 import { ReplyIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
-import { isUnread, shownTime, waitingSince } from "../inbox/entries.ts";
+import { isUnread, shownTime, tagsOf, waitingSince } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
 import { Row } from "./Row.tsx";
+
+/** A row counts its further tags. */
+const TAGS_SHOWN = 3;
 
 export const ownerOf = ({ agent, workbin }: InboxEntry): string =>
   agent ? nameAndAbsence(agent) : workbin ? workbinTitle(workbin) : "";
@@ -56,7 +60,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
   const since = waitingSince(entry);
   const isNew = isUnread(entry, desk.agent);
   const draft = desk.chosen.value !== session && desk.store.get<string>(`session.${session}.draft.all`);
-  const place = [queue ? queueTitle(queue) : serviceTitle(entry.service), ...entry.tags.map(tagTitle)];
+  const tags = tagsOf(entry);
   const state =
     found?.result || (entry.inbox?.with_bot && t("withBot")) || ((found || status === "wrap_up") && t(`status.${status}`));
   return (
@@ -101,7 +105,13 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
         ))}
       <span class="details">
         <ChannelBadge channel={channel ?? undefined} bare />
-        <span class="cut grow">{place.filter(Boolean).join(" · ")}</span>
+        <span class="cut">{queue ? queueTitle(queue) : serviceTitle(entry.service)}</span>
+        {tags.slice(0, TAGS_SHOWN).map((tag) => (
+          <span key={tag} class={`chip cut ${tag === entry.priority_tag ? "priority" : tint(tag)}`}>
+            {tagTitle(tag)}
+          </span>
+        ))}
+        {tags.length > TAGS_SHOWN && <span title={tags.map(tagTitle).join(", ")}>+{tags.length - TAGS_SHOWN}</span>}
         <span class="cut end">
           {[state, (view.value !== "mine" || entry.agent !== desk.agent) && ownerOf(entry)].filter(Boolean).join(" · ")}
         </span>

@@ -14,7 +14,7 @@ import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { fromBoard, grouped, isFiltered, matches } from "../inbox/entries.ts";
+import { fromBoard, type Group, grouped, isFiltered, matches } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { Listing, PAGE_ENTRIES, type Query } from "../inbox/listing.ts";
 import type { Desk } from "../state/desk.ts";
@@ -96,6 +96,7 @@ function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   shown.current.forEach((entry, at) => {
     if (missing.delete(entry.session) && !desk.isActive(entry.session)) rows.splice(at, 0, entry);
   });
+  rows.push(...desk.bulk.restored.filter(({ session }) => missing.has(session)));
   shown.current = rows;
   return rows;
 }
@@ -136,7 +137,13 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   return (
     <div class="scroll" {...handlers}>
       {groups.map(([group, rows]) => (
-        <Section key={group} class="entries" title={t(`group.${group}`)} count={rows.length}>
+        <Section
+          key={group}
+          class="entries"
+          title={t(`group.${group}`)}
+          count={rows.length}
+          action={<SelectGroup desk={desk} group={group} rows={rows} />}
+        >
           {rows.filter(isShown).map((entry) => (
             <EntryRow key={entry.session} desk={desk} entry={entry} />
           ))}
@@ -156,6 +163,17 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
       />
       {view === "follow_up" && <Review />}
     </div>
+  );
+}
+
+function SelectGroup({ desk, group, rows }: { desk: Desk; group: Group; rows: InboxEntry[] }) {
+  if (rows.length < 2) return null;
+  const sessions = rows.map(({ session }) => session);
+  const label = t("select.group.label", { group: t(`group.${group}`) });
+  return (
+    <Button bare small class="select-group" aria-label={label} onClick={() => desk.bulk.select(sessions, true)}>
+      {t("select.group")}
+    </Button>
   );
 }
 

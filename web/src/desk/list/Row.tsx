@@ -4,6 +4,8 @@ import type { ComponentChildren } from "preact";
 import { ChannelIcon } from "../../channels/index.ts";
 import { linkTo } from "../../staff/address.ts";
 import { now, secondsSince, waitTime } from "../../staff/index.ts";
+import { tint } from "../../staff/parts/tint.ts";
+import { Avatar, PersonIcon } from "../../ui/index.tsx";
 import { tInbox } from "../inbox/i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
@@ -36,7 +38,10 @@ export function Row({ desk, session, name, channel, class: more, badges, wait, t
         data-session={session}
         {...linkTo({ open: session }, () => desk.choose(session))}
       >
-        <ChannelIcon channel={channel ?? undefined} />
+        <span class="portrait">
+          <Avatar name={name} class={tint(name)} {...(/^\p{L}/u.test(name) ? {} : { icon: PersonIcon })} />
+          <ChannelIcon channel={channel ?? undefined} />
+        </span>
         <span class="name">
           <b class="cut" dir="auto">
             {name}

@@ -2,11 +2,12 @@
 
 import { useSignal } from "@preact/signals";
 import type { Operation } from "../../api/index.ts";
-import { agentName, choices, queueTitle, serviceOf } from "../../staff/choices.ts";
-import { awayText, colleagueLabel, useAvailability } from "../../staff/colleagues.tsx";
+import { agentName, choices, serviceOf } from "../../staff/choices.ts";
+import { useAvailability } from "../../staff/colleagues.tsx";
 import { type Choice, find } from "../../staff/parts/Choose.tsx";
 import { Menu, toggleMenu } from "../../staff/parts/Menu.tsx";
 import { Button, PersonIcon } from "../../ui/index.tsx";
+import { transferTargets } from "../collaboration/invitees.ts";
 import { teamOf } from "../collaboration/mentions.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
@@ -21,17 +22,18 @@ type Target = Choice & { request: Operation };
 function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
   const from = inbox?.assignee;
   const row = (value: string, label: string, status: string, request: Operation) => ({ value, label, status, request });
-  const colleagues = teamOf(unit).filter(({ agent }) => agent !== me && agent !== from);
-  const queues = choices.value?.queues.filter((queue) => queue.unit === unit) ?? [];
+  const all = choices.value && {
+    ...choices.value,
+    agents: teamOf(unit),
+    queues: choices.value.queues.filter((one) => one.unit === unit),
+  };
   return [
     ...(from === me ? [] : [row(me, tDesk("assign.me"), "", { op: "pull", ...(from && { from }) })]),
-    ...colleagues.map((one) =>
-      row(one.agent, colleagueLabel(one), awayText(one) || (one.state === "signed_out" ? tDesk("invite.signedOut") : ""), {
-        op: "transfer",
-        agent: one.agent,
-      }),
-    ),
-    ...queues.map(({ queue }) => row(queue, queueTitle(queue), tDesk("assign.queue"), { op: "transfer", queue })),
+    ...transferTargets(all)
+      .filter(({ target }) => "queue" in target || (target.agent !== me && target.agent !== from))
+      .map(({ target, label, status }) =>
+        row("agent" in target ? target.agent : target.queue, label, status, { op: "transfer", ...target }),
+      ),
     ...(serviceOf(service)?.steps ?? []).map(({ step, title }) =>
       row(step, title, tDesk("transfer.step"), { op: "transfer", step }),
     ),

@@ -41,8 +41,8 @@ export class Desk {
   readonly board = signal<Board | null>(null);
   /** The text of an error that no specific part of the page displays. */
   readonly trouble = signal("");
-  /** Per-tab storage for the ids of recently completed conversations. */
-  private readonly tab: Store;
+  /** Per-tab storage for the ids of recently completed conversations, and for a bulk reply or snooze. */
+  readonly tab: Store;
   readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
   readonly current = computed(() =>
     view.value === "contacts" ? null : (this.conversations.value.get(this.chosen.value ?? "") ?? null),

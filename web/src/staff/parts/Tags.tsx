@@ -4,8 +4,13 @@ import { useSignal } from "@preact/signals";
 import { tStaff } from "../../i18n/staff.ts";
 import { Button, CloseIcon, TagIcon } from "../../ui/index.tsx";
 import { tagTitle } from "../choices.ts";
+import { isAdmin, isSupervisor } from "../me.ts";
 import { find, meant } from "./Choose.tsx";
+import { deferred } from "./deferred.tsx";
 import { Menu } from "./Menu.tsx";
+import { tint } from "./tint.ts";
+
+const NewTag = deferred(async () => (await import("./NewTag.tsx")).NewTag);
 
 /** Tags that the picker lists at once; typing finds the others. */
 const SHOWN = 12;
@@ -19,31 +24,33 @@ interface TagsProps {
   available: readonly string[];
   /** Without it, the tags are read-only. */
   onChange?: ((change: { add?: string[]; remove?: string[] }) => void) | undefined;
-  /** Offers to create a tag with the typed title. */
-  onCreate?: ((title: string) => void) | undefined;
+  /** Whether supervisors and admins can create a tag with the typed title. */
+  creates?: boolean;
   /** The id of the picker, for `toggleMenu`. */
   id?: string;
 }
 
-export function Tags({ label, addLabel, tags, available, onChange, onCreate, id }: TagsProps) {
+export function Tags({ label, addLabel, tags, available, onChange, creates, id }: TagsProps) {
   const text = useSignal("");
+  const creating = useSignal("");
+  const mayCreate = creates && (isSupervisor.value || isAdmin.value);
   const unused = available.filter((tag) => !tags.includes(tag)).map((tag) => ({ value: tag, label: tagTitle(tag) }));
-  const canAdd = onChange && (unused.length > 0 || onCreate);
+  const canAdd = onChange && (unused.length > 0 || mayCreate);
   if (tags.length === 0 && !canAdd) return null;
   const found = find(unused, text.value).slice(0, SHOWN);
   const all = available.map((tag) => ({ value: tag, label: tagTitle(tag) }));
-  const title = onCreate && !meant(all, text.value.trim()) ? text.value.trim() : "";
+  const title = mayCreate && !meant(all, text.value.trim()) ? text.value.trim() : "";
   const add = (tag: string | undefined, inside: Element) => {
     if (!tag && !title) return;
     inside.closest<HTMLElement>("[popover]")?.hidePopover();
     text.value = "";
     if (tag) onChange?.({ add: [tag] });
-    else onCreate?.(title);
+    else creating.value = title;
   };
   return (
     <div class="tags" role="group" aria-label={label}>
       {tags.map((tag) => (
-        <span key={tag} class="chip">
+        <span key={tag} class={`chip ${tint(tag)}`}>
           {tagTitle(tag)}
           {onChange && (
             <button
@@ -82,6 +89,9 @@ export function Tags({ label, addLabel, tags, available, onChange, onCreate, id 
           )}
           {found.length === 0 && !title && <p class="soft">{tStaff("choose.none")}</p>}
         </Menu>
+      )}
+      {creating.value && (
+        <NewTag title={creating.value} onCreated={(tag) => onChange?.({ add: [tag] })} onClose={() => (creating.value = "")} />
       )}
     </div>
   );

@@ -1,0 +1,209 @@
+// An outage: 31 customers write in three languages, and one agent answers them all at once.
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import path from "node:path";
+import { text } from "node:stream/consumers";
+import { expect } from "@playwright/test";
+import { Staff } from "../screenshots/shop.mjs";
+import { LAPTOP, look } from "../support/browser.mjs";
+import { test } from "../support/fixtures.mjs";
+import { mailServer } from "../support/mail.mjs";
+import { DeskUser, PASSWORD_HASH } from "./setup.mjs";
+
+const MAILBOX = path.join(import.meta.dirname, "../../../config/demo-mailbox/server.py");
+
+const account = (name, nick, role) =>
+  `[agent.${name}]\nnick = "${nick}"\nunits = ["shop"]\nroles = ["${role}"]\nqueues = ["care"]\n${PASSWORD_HASH}`;
+
+const center = (imap, smtp) => `
+service_defaults = { ask_rating = false }
+unit.shop = { title = "Shop" }
+queue.care = { unit = "shop", title = "Customer care" }
+service.care = { unit = "shop", queue = "care", async = true, inbox = true }
+tag.vip = { title = "VIP", priority = 20 }
+tag.outage = {}
+tag.refund = {}
+rule.refund = { when = "message", words = ["paid"], add_tags = ["refund"] }
+[channel.email]
+kind = "email"
+title = "Email"
+service = "care"
+from = "care@shop.example"
+imap = "${imap}"
+smtp = "${smtp}"
+password = "holdfast-demo"
+since = "2020-01-01"
+authentication_server = "mx.shop.example"
+poll_every = "1s"
+send_delay = "0s"
+${account("ann", "Ann", "agent")}
+${account("ben", "Ben", "agent")}
+${account("zoe", "Zoe", "agent")}
+${account("sue", "Sue", "supervisor")}`;
+
+const RESPONSES = `
+[response.outage]
+text.en = "Sorry, {{ first_name }}. The shop is down."
+text.de = "Entschuldigung, {{ first_name }}. Der Shop ist gestört."
+text.fr = "Pardon, {{ first_name }}. La boutique est en panne."
+add_tags = ["outage"]
+[response.all_clear]
+text.en = "The shop works again."
+text.de = "Der Shop läuft wieder."
+then = "complete"`;
+
+const LANGUAGES = [
+  {
+    subject: "The shop is down",
+    question: "I have paid for my order this morning, but now the website shows nothing but an error. What should I do about that?",
+    answer: (name) => `Sorry, ${name}. The shop is down.`,
+  },
+  {
+    subject: "Der Shop geht nicht",
+    question: "Ich möchte meine Bestellung abschließen, aber die Seite zeigt seit heute Morgen nur noch einen Fehler. Was ist da los?",
+    answer: (name) => `Entschuldigung, ${name}. Der Shop ist gestört.`,
+  },
+  {
+    subject: "La boutique ne marche pas",
+    question: "Je voudrais terminer ma commande, mais le site affiche une erreur depuis ce matin. Pouvez-vous me dire ce qui se passe ?",
+    answer: (name) => `Pardon, ${name}. La boutique est en panne.`,
+  },
+];
+
+const customersOf = (names) =>
+  names.split(" ").map((name, at) => ({ name, address: `${name.toLowerCase()}@customer.example`, ...LANGUAGES[at % 3] }));
+
+/** Starts a node with a mailbox, to which these customers write in turn. Vera's contact is a VIP. */
+async function outage(startNode, customers) {
+  const mailbox = spawn("python3", ["-B", MAILBOX, "0", "http://127.0.0.1:7080"], { stdio: ["ignore", "pipe", "ignore"] });
+  mailbox.unref();
+  const [tables, { url, emails }] = await Promise.all([text(mailbox.stdout), mailServer()]);
+  const node = await startNode(center(/imap:[^"]+/.exec(tables)[0], url));
+  const api = await Staff.signIn(node, "sue");
+  await api.call("PUT", "responses", RESPONSES, { "If-Match": "0" });
+  const identifiers = [{ kind: "email", value: "vera@customer.example" }];
+  const { contact } = await api.call("POST", "contacts", { identifiers, attributes: { name: "Vera" } });
+  await api.call("PATCH", `contacts/${contact}`, { add_tags: ["vip"] });
+  const write = ({ name, address, subject, question, cc = "" }, parent = "") => {
+    const body = new URLSearchParams({ from: `${name} <${address}>`, subject, text: question, cc, parent });
+    return fetch(/read their email at (\S+)/.exec(tables)[1], { method: "POST", body, redirect: "manual" });
+  };
+  for (const customer of customers) await write(customer);
+  const open = async () => (await api.call("GET", "inbox?view=open&limit=50")).entries;
+  const isReady = ({ nick, language, priority }) => language && (nick !== "Vera" || priority);
+  await expect.poll(async () => (await open()).filter(isReady), { timeout: 60_000 }).toHaveLength(customers.length);
+  const sessions = Object.fromEntries((await open()).map(({ nick, session }) => [nick, session]));
+  const replies = async (name) => {
+    const { events } = await api.call("GET", `sessions/${sessions[name]}/events`);
+    return events.filter(({ envelope }) => envelope?.from === "care@shop.example").map(({ text }) => text);
+  };
+  return { node, api, emails, sessions, replies };
+}
+
+test("31 customers get one reply each in their language, in five clicks", async ({ startNode, person }) => {
+  const customers = customersOf(
+    "Alice Bernd Chloe David Elke Fabien Grace Hanna Ines Jack Katrin Luc Mia Nils Odile Paul Quirin Remi Sara Tobias " +
+      "Ulysse Will Xaver Yves Zara Anke Bruno Clara Dirk Emile Vera",
+  );
+  customers[1].cc = "office@customer.example";
+  const { node, emails, replies } = await outage(startNode, customers);
+  const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
+  const { page } = ann;
+  await page.evaluate(() => addEventListener("pointerdown", () => (window.clicks = (window.clicks ?? 0) + 1)));
+
+  await ann.view("My teams");
+  await expect(page.locator(".entries .line")).toHaveCount(31);
+  await expect(page.locator(".entries .name > b").first()).toHaveText("Vera");
+  await expect(page.locator(".entries .chip.priority")).toHaveText("VIP");
+  await look(page, "outage-list");
+  await ann.button("Select the group Needs reply").click();
+  await ann.button("Reply").click();
+  await ann.dialog().getByRole("radio", { name: "Outage" }).click();
+  await expect(ann.dialog().getByRole("group", { name: "English: 11 customers" })).toContainText("Sorry, Vera.");
+  await expect(ann.dialog().getByRole("group", { name: "German: 10 customers" })).toContainText("Der Shop ist gestört.");
+  await expect(ann.dialog().getByRole("group", { name: "French: 10 customers" })).toContainText("La boutique est en panne.");
+  await expect(ann.dialog()).toContainText("Tag Outage");
+  await look(page, "outage-preview");
+
+  // The node stores the 5th and the 12th reply, but the page does not learn it: the node dies, and the page reloads.
+  const [isRestarted, isInterrupted] = [Promise.withResolvers(), Promise.withResolvers()];
+  const keys = new Set();
+  await page.route("**/messages", async (route) => {
+    const key = route.request().headers()["idempotency-key"];
+    if (keys.has(key) || ![5, 12].includes(keys.add(key).size)) return route.continue();
+    assert.ok((await route.fetch()).ok());
+    if (keys.size === 12) return isInterrupted.resolve();
+    await node.kill();
+    await route.abort();
+    isRestarted.resolve(node.start());
+  });
+  await ann.button("Send 31 replies").click();
+  assert.equal(await page.evaluate(() => window.clicks), 5);
+  await Promise.all([isRestarted.promise, isInterrupted.promise]);
+  await page.reload();
+  await expect(page.locator(".bulk-results")).toContainText("31 of 31 succeeded", { timeout: 60_000 });
+
+  for (const { name, answer } of customers) assert.deepEqual(await replies(name), [answer(name)]);
+  // A node that dies during an SMTP transaction repeats the email, with the same Message-ID.
+  await expect.poll(() => new Set(emails.map(({ messageId }) => messageId)).size, { timeout: 60_000 }).toBe(31);
+  const emailTo = ({ address }) => emails.find(({ to }) => to.value[0].address === address);
+  for (const customer of customers) assert.ok(emailTo(customer).text.includes(customer.answer(customer.name)), customer.name);
+  assert.equal(emailTo(customers[1]).cc.text, "office@customer.example");
+  assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes("bulk"))), []);
+});
+
+test("typed replies, failures, a snooze and the Assign list", async ({ startNode, person }) => {
+  const { node, api, sessions, replies } = await outage(startNode, customersOf("Alice Bernd Chloe Vera"));
+  const zoe = await Staff.signIn(node, "zoe");
+  const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
+  const { page } = ann;
+  const [tools, results] = [page.locator(".list-tools"), page.locator(".bulk-results")];
+  await ann.view("Open");
+
+  await test.step("Assign lists teams, then available colleagues", async () => {
+    await (await DeskUser.arrive(await person(), node, "zoe")).setReady(true);
+    await ann.open("Vera");
+    await page.locator(".assign").click();
+    const targets = page.locator("[popover]:popover-open button bdi");
+    await expect(targets).toHaveText([/me/, "Customer care", "Zoe", /Ben|Sue/, /Ben|Sue/]);
+    await look(page, "outage-assign");
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("the preview names a missing translation", async () => {
+    await ann.button("Select the group Needs reply").click();
+    await ann.button("Reply", tools).click();
+    await ann.dialog().getByRole("radio", { name: "All clear" }).click();
+    await expect(ann.dialog().getByRole("group").filter({ hasText: "No translation" })).toHaveText(/^French.*works again/);
+  });
+
+  await test.step("a colleague's reply holds one back, which stays selected through a reload", async () => {
+    await ann.dialog().getByRole("radio", { name: "Write a reply" }).click();
+    await ann.dialog().getByLabel("English: 2 customers").fill("We are on it.");
+    await ann.dialog().getByLabel("German: 1 customer").fill("Wir kümmern uns.");
+    await look(page, "outage-typed");
+    await zoe.call("POST", `sessions/${sessions.Vera}/messages`, { text: "I will call you." });
+    await page.route(`**/${sessions.Chloe}/messages`, () => page.reload(), { times: 1 });
+    await ann.button("Send 4 replies").click();
+    await expect(results).toContainText("3 of 4 succeeded");
+    await expect(results.locator(".failed")).toHaveText(/^Vera: Not sent: a colleague has just replied/);
+    await expect(tools).toContainText("1 selected");
+    await expect(page.getByRole("checkbox", { name: "Select Vera" })).toBeChecked();
+    await look(page, "outage-failed");
+    const sent = await Promise.all(["Alice", "Bernd", "Chloe"].map(replies));
+    assert.deepEqual(sent, [["We are on it."], ["Wir kümmern uns."], ["We are on it."]]);
+  });
+
+  await test.step("a snooze skips what a colleague has taken since", async () => {
+    await ann.button("Clear selection").click();
+    await expect(ann.section("Replied").locator(".line")).toHaveCount(4);
+    await ann.button("Select the group Replied").click();
+    await ann.button("Snooze", tools).click();
+    await api.call("POST", `sessions/${sessions.Alice}/transfer`, { agent: "ben" });
+    await ann.button("Snooze", ann.dialog()).click();
+    await expect(results.locator(".failed")).toHaveText(/^Alice: \W*Ben\W* has taken/);
+    await expect(results).toContainText("3 of 4 succeeded");
+    await expect.poll(async () => (await api.call("GET", "inbox?view=parked")).entries).toHaveLength(3);
+  });
+});

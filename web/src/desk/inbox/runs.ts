@@ -1,0 +1,149 @@
+/**
+ * Bulk replies and snoozes. Such a run is kept in the tab's storage until it ends, so a reload continues it. Its
+ * request ids derive from the run and the conversation, so the server stores each request once.
+ */
+
+import type { InboxEntry, StandardResponse, WholeEmail } from "../../api/index.ts";
+import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
+import { dayAndTime } from "../../i18n/index.ts";
+import { channelOf } from "../../staff/choices.ts";
+import { me, retryStaff } from "../../staff/index.ts";
+import { stepLabel, stepsOf } from "../../staff/macros/steps.ts";
+import { Problem, request, uid, withRetry } from "../../transport/index.ts";
+import { withChoices } from "../responses/choices.ts";
+import { fieldsOf } from "../responses/steps.ts";
+import type { Desk } from "../state/desk.ts";
+import { failureText, requireUnchanged, Skipped } from "./actions.ts";
+import { tInbox as t } from "./i18n.ts";
+
+export const RUN_ENTRIES_MAX = 200;
+/** A response is found by a search for its name, in which others may rank higher. */
+const RESPONSES_SEARCHED = 50;
+
+/** `texts` has the typed text for each language of the selection. */
+export type Plan = { texts: Record<string, string> } | { response: string } | { due: string };
+
+interface Run {
+  id: string;
+  plan: Plan;
+  sessions: string[];
+}
+
+interface StoredRow {
+  entry: InboxEntry;
+  result?: { isDone: boolean; text: string };
+}
+
+type Owner = Pick<Desk, "agent" | "bulk" | "tab">;
+
+/** Signing out deletes the keys that start with `session.`, and an erasure those of its conversation. */
+const RUN = "session.bulk.run";
+export const TYPED = "session.bulk.typed";
+const rowKey = (session: string) => `session.${session}.draft.bulk`;
+
+/** "de" for "de-AT"; empty if it is unknown. */
+export const languageOf = ({ language = "" }: { language?: string }): string => language.toLowerCase().replace(/[-_].*/, "");
+
+/** The response as this conversation's customer gets it. */
+export async function render({ session }: InboxEntry, name: string): Promise<StandardResponse> {
+  const { responses } = await retryStaff("GET /v1/responses", { query: { session, q: name, limit: RESPONSES_SEARCHED } });
+  const response = responses.find((one) => one.name === name);
+  if (!response) throw new Skipped(t("failed.response"));
+  return response;
+}
+
+/** A reply without the conversation's Cc would remove it. */
+async function ccOf({ session }: InboxEntry): Promise<string[]> {
+  let cc: string | undefined;
+  for (let from = 0, more = true; more;) {
+    const page = await retryStaff("GET /v1/sessions/{session}/events", { path: { session }, query: { from } });
+    for (const event of page.events) {
+      if (event.type === "created") cc = event.data?.[REPLY_CC];
+      if (event.type === "data") cc = event.removed?.includes(REPLY_CC) ? "" : (event.set?.[REPLY_CC] ?? cc);
+    }
+    [from, more] = [page.next, page.more];
+  }
+  return addressesIn(cc).filter(isAddress);
+}
+
+/** One request, of which the server stores all parts or none. */
+async function reply(entry: InboxEntry, id: string, { name, text, content, file, effects }: StandardResponse): Promise<string> {
+  const [steps, isEmail] = [stepsOf(effects), channelOf(entry.channel ?? "")?.kind === "email"];
+  const fields: WholeEmail = {
+    text: withChoices(text, content),
+    after: entry.seq,
+    unless_answered: true,
+    ...(file && { response: name }),
+    ...(isEmail ? { cc: await ccOf(entry) } : content && { content }),
+    ...fieldsOf(steps),
+  };
+  const form = new FormData();
+  form.append(isEmail ? "email" : "message", JSON.stringify(fields));
+  const options = { path: { session: entry.session }, header: { "Idempotency-Key": id }, file: form as unknown as Blob };
+  const token = me.peek()?.token;
+  await withRetry(() => request("POST /v1/sessions/{session}/messages", { ...options, token })).catch((problem) => {
+    // The attempt before a reload was stored, and the rendered text has changed since.
+    if (!(problem instanceof Problem && problem.code === "message_id_reused")) throw problem;
+  });
+  return [(text || file) && t("done.replied"), ...steps.map(stepLabel)].filter(Boolean).join(" · ");
+}
+
+async function perform({ id: run, plan }: Run, entry: InboxEntry, agent: string): Promise<string> {
+  const { session, seq: after } = entry;
+  const id = `${run}-${session}`;
+  if ("response" in plan) return reply(entry, id, await render(entry, plan.response));
+  if ("texts" in plan) return reply(entry, id, { name: "", text: plan.texts[languageOf(entry)] ?? "" });
+  await withRetry(() => requireUnchanged(entry, agent));
+  await retryStaff("POST /v1/sessions/{session}/park", { path: { session }, body: { id, after, due: plan.due } });
+  return t("done.snoozed", { due: dayAndTime(plan.due) });
+}
+
+async function proceed(owner: Owner, run: Run, rows: StoredRow[]): Promise<void> {
+  const { agent, bulk, tab } = owner;
+  const isSignedIn = () => me.peek()?.agent === agent;
+  const attempt = async (entry: InboxEntry) => {
+    const result = await perform(run, entry, agent).then(
+      (text) => ({ isDone: true, text }),
+      (problem) => ({ isDone: false, text: failureText(problem) }),
+    );
+    if (!isSignedIn()) bulk.stop();
+    else if (tab.get(rowKey(entry.session))) tab.set(rowKey(entry.session), { entry, result });
+    return result;
+  };
+  await bulk.run(
+    rows.map(({ entry }) => entry),
+    async (entry) => {
+      const { isDone, text } = rows.find((row) => row.entry.session === entry.session)?.result ?? (await attempt(entry));
+      if (!isDone) throw new Skipped(text);
+      return text;
+    },
+  );
+  // After a sign-in has expired, the next one continues the run.
+  if (!isSignedIn()) return;
+  forgetRun(owner);
+  if ("texts" in run.plan && bulk.selected.peek().length === 0) tab.remove(TYPED);
+}
+
+export function startRun(owner: Owner, entries: readonly InboxEntry[], plan: Plan): Promise<void> {
+  const rows = entries.map((entry) => ({ entry: owner.bulk.asSelected(entry) }));
+  // A request id has at most 64 characters.
+  const run = { id: uid().slice(0, 16), plan, sessions: entries.map(({ session }) => session) };
+  for (const row of rows) owner.tab.set(rowKey(row.entry.session), row);
+  owner.tab.set(RUN, run);
+  return proceed(owner, run, rows);
+}
+
+/** Continues the run that a reload has interrupted, and resolves to whether there was one. */
+export async function continueRun(owner: Owner): Promise<boolean> {
+  const run = owner.tab.get<Run>(RUN);
+  if (!run || owner.bulk.isRunning) return false;
+  const rows = run.sessions.flatMap((session) => owner.tab.get<StoredRow>(rowKey(session)) ?? []);
+  owner.bulk.restore(rows.map(({ entry }) => entry));
+  await proceed(owner, run, rows);
+  return true;
+}
+
+export function forgetRun({ tab }: Owner): void {
+  for (const session of tab.get<Run>(RUN)?.sessions ?? []) tab.remove(rowKey(session));
+  tab.remove(RUN);
+}

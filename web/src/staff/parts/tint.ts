@@ -1,0 +1,7 @@
+/** The colors of tags and avatars. A name has the same color on every page. */
+
+/** `frame.css` has a class for each. */
+const TINTS = 6;
+
+export const tint = (name: string): string =>
+  `tint tint-${[...name].reduce((hash, letter) => (hash * 31 + (letter.codePointAt(0) ?? 0)) % 65_521, 0) % TINTS}`;
