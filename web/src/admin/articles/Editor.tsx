@@ -13,7 +13,7 @@ import { Store } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
 import { basedOn, explain, freeId, readArticle, readList, show, timeoutMs } from "./model.ts";
-import { Check, defaultUnits, Failure, Heading, Units, type ViewProps } from "./parts.tsx";
+import { Check, defaultUnits, Failure, Heading, Services, Units, type ViewProps } from "./parts.tsx";
 
 interface Draft {
   content: ArticleContent;
@@ -152,6 +152,7 @@ function Fields({ list, content, onChange }: FieldsProps) {
         <Field {...field("language")} hint={t("language.hint")} />
       </div>
       <Units list={list} units={content.units ?? []} onChange={(units) => onChange({ units })} />
+      <Services services={content.services ?? []} onChange={(services) => onChange({ services })} />
       <Check label={t("internal.long")} checked={content.internal === true} onChange={(internal) => onChange({ internal })} />
     </>
   );

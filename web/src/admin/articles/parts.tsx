@@ -4,13 +4,13 @@ import type { ComponentChildren } from "preact";
 import type { ArticleChanges, ArticleList } from "../../api/index.ts";
 import { displayTitle, quoteNames } from "../../i18n/names.ts";
 import { serverText } from "../../i18n/server/index.ts";
-import { choices } from "../../staff/choices.ts";
+import { choices, serviceTitle } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
 import { show } from "./model.ts";
 
 const ROWS = 500;
-const FIELDS = ["title", "text", "language", "url", "units", "questions", "internal"] as const;
+const FIELDS = ["title", "text", "language", "url", "units", "services", "questions", "internal"] as const;
 const KINDS = ["removed", "changed", "added"] as const;
 
 export interface ViewProps {
@@ -64,6 +64,29 @@ export function Units({ list, units, onChange }: { list: ArticleList; units: str
             label={displayTitle(unit, choices.value?.units.find((known) => known.unit === unit)?.title)}
             checked={units.includes(unit)}
             onChange={(checked) => onChange(checked ? [...units, unit] : units.filter((other) => other !== unit))}
+          />
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+/** The services whose bot, widget and agents offer an article. */
+export function Services({ services, onChange }: { services: string[]; onChange: (services: string[]) => void }) {
+  const all = [...new Set([...(choices.value?.services ?? []).map(({ service }) => service), ...services])];
+  if (all.length < 2 && services.length === 0) return null;
+  return (
+    <fieldset>
+      <legend>
+        <b>{t("field.services")}</b> <span class="soft">{t("units.hint")}</span>
+      </legend>
+      <div class="row wraps">
+        {all.map((service) => (
+          <Check
+            key={service}
+            label={serviceTitle(service)}
+            checked={services.includes(service)}
+            onChange={(checked) => onChange(checked ? [...services, service] : services.filter((other) => other !== service))}
           />
         ))}
       </div>

@@ -1,12 +1,15 @@
 /** Help that replaces the schema's description where that is about the file, by section or `PARENT.KEY`. */
 
 export default {
-  "help.flow": "Ein Ablauf bestimmt, was im Chat geschieht: Er begrüßt, stellt Fragen und wählt die Warteschlange.",
+  "help.flow": "Ein Ablauf bestimmt, was im Chat geschieht: Er begrüßt, stellt Fragen und wählt das Team.",
   "help.channel": "Kunden schreiben per E-Mail oder Messenger, und Agenten antworten wie im Chat.",
   "help.oneUnit:unit":
     "Wenn Teile Ihres Unternehmens die Gespräche der anderen nicht sehen dürfen, legen Sie für jeden einen Eintrag an.",
   "help.oneUnit:units": "Wählen Sie Ihr Unternehmen, um Zugriff auf seine Gespräche zu gewähren.",
-  "help.service": "Ein Service ist ein Chat, den Kunden beginnen können, mit eigenem Widget, Öffnungszeiten und Warteschlange.",
+  "help.service":
+    "Ein Service ist eine Marke oder ein Chat, den Kunden beginnen können, mit eigenem Widget, Kanälen, Öffnungszeiten und Artikeln.",
+  "help.queue": "Ein Team sind die Agenten, die sich Gespräche teilen, mit eigenen Sprachen, Zeiten und Antwortzeiten.",
+  "help.workbin": "Ein gemeinsamer Ordner enthält zurückgestellte Gespräche. Jeder Agent hat außerdem einen persönlichen.",
   "help.agent": "Alle, die sich anmelden: Agenten, Supervisoren und Admins.",
   "help.mail": "Der Mailserver für Einladungen, Antworten an abwesende Kunden und Gesprächsprotokolle.",
   "help.mask":
@@ -24,7 +27,7 @@ export default {
   "help.privacy.separate_units":
     "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer eine liest die Kontakte der anderen oder `identity_realm` ist gleich.",
   "help.privacy.team_reading":
-    "Agenten können die Gespräche ihres Teams lesen und durchsuchen. Was sie öffnen, wird protokolliert.",
+    "Agenten können die Gespräche ihrer Kollegen lesen und durchsuchen. Was sie öffnen, wird protokolliert.",
   "help.queue.limit": "Wenn so viele Kunden warten, erfahren weitere, dass die Warteschlange voll ist.",
   "help.hours.open": "Ein Tag kann mehrere Zeiträume haben. Ein Zeitraum darf über Mitternacht reichen.",
   "help.hours.zone": "Geben Sie eine große Stadt ein, etwa Berlin, und wählen Sie aus der Liste.",
@@ -55,9 +58,9 @@ export default {
   "help.channel.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
   "help.channel.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
   "help.queue.first_reply":
-    "Zeit vom Eintritt in die Warteschlange bis zur ersten Antwort, in Öffnungsstunden. Sie hat Vorrang vor dem Wert des Service. Für den Posteingang und seine Regeln gilt stattdessen `reply_target` im Service oder Kanal.",
+    "Im Live-Chat die Zeit vom Eintritt in die Warteschlange bis zur ersten Antwort, in Öffnungsstunden. Standardmäßig die des Service.",
   "help.queue.next_reply":
-    "Zeit von einer späteren Kundennachricht bis zur Antwort, in Öffnungsstunden. Sie hat Vorrang vor dem Wert des Service. Für den Posteingang und seine Regeln gilt stattdessen `reply_target` im Service oder Kanal.",
+    "Im Live-Chat die Zeit von einer späteren Kundennachricht bis zur Antwort, in Öffnungsstunden. Standardmäßig die des Service.",
   "help.action": "Bots und Agenten fragen Daten in Ihren anderen Systemen ab oder ändern sie, etwa für eine Erstattung.",
   "help.action.title": "Agenten sehen ihn neben dem Gespräch.",
   "help.action.webhook": "Wählen Sie entweder einen Webhook oder einen MCP-Server.",
@@ -75,6 +78,7 @@ export default {
   "help.rule.title": "Agenten sehen ihn im Gespräch, wenn die Regel eingreift.",
   "help.rule.order": "Regeln mit kleineren Zahlen laufen zuerst.",
   "help.rule.disabled": "Die Regel läuft nicht, lässt sich aber testen.",
+  "help.rule.languages": "Vom Kunden oder einem Agenten gewählt, sonst in den ersten Nachrichten erkannt.",
   "help.rule.words": "Trennen Sie Wörter oder Wendungen mit Kommas. Eines muss vollständig in Nachricht oder Betreff vorkommen.",
   "help.rule.from": "E-Mail-Adressen oder Domains, durch Kommas getrennt, etwa news@example.com, example.org.",
   "help.rule.verified": "Absenderadressen lassen sich fälschen. Dies verlangt einen Nachweis.",
@@ -83,13 +87,13 @@ export default {
   "help.rule.channels": "Einer dieser Kanäle.",
   "help.rule.has_tags": "Mindestens eines dieser Tags.",
   "help.rule.lacks_tags": "Keines dieser Tags.",
-  "help.rule.assignment": "Ob jemand aus dem Team das Gespräch hat.",
+  "help.rule.assignment": "Ob ein Kollege das Gespräch hat.",
   "help.rule.if": "Eine Bedingung wie in einem Ablauf.",
   "help.rule.add_tags": "Spätere Regeln sehen diese Tags.",
   "help.rule.remove_tags": "Andere Tags bleiben.",
   "help.rule.assign":
     "Alle erhalten etwa gleich viele, Abwesende werden übersprungen. Eine Zuweisung bleibt, außer die Antwort ist spät.",
-  "help.rule.queue": "Das Team der Warteschlange sieht das Gespräch dann.",
+  "help.rule.queue": "Seine Mitglieder erhalten das Gespräch dann.",
   "help.rule.mention": "Sie werden in einer internen Notiz erwähnt.",
   "help.rule.note": "Nur Mitarbeitende sehen sie.",
   "help.rule.say": "Wird einmal je Gespräch gesendet, nie an eine Maschine. Der Kunde gilt weiter als wartend.",

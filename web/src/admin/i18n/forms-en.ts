@@ -1,11 +1,13 @@
 /** Help that replaces the schema's description where that is about the file, by section or `PARENT.KEY`. */
 
 export default {
-  "help.flow": "A flow decides what happens in a chat: it greets, asks questions and chooses a queue.",
+  "help.flow": "A flow decides what happens in a chat: it greets, asks questions and chooses a team.",
   "help.channel": "Customers write by email or in a messenger, and agents answer in the inbox.",
   "help.oneUnit:unit": "If parts of your company must not see each other's conversations, add an entry for each.",
   "help.oneUnit:units": "Select your company to grant access to its conversations.",
-  "help.service": "A service is a chat that customers can start, with its own widget, hours and queue.",
+  "help.service": "A service is a brand or a chat that customers can start, with its own widget, channels, hours and articles.",
+  "help.queue": "A team is the agents who share conversations, with their own languages, hours and reply targets.",
+  "help.workbin": "A shared folder holds snoozed conversations. Each agent also has a personal one.",
   "help.agent": "Everyone who signs in: agents, supervisors and admins.",
   "help.mail": "The mail server that sends invitations, replies to customers who have left, and transcripts.",
   "help.mask": "Rules that hide sensitive text, such as order numbers. A rule applies once you select it in a service.",
@@ -52,9 +54,9 @@ export default {
   "help.channel.username": "Only needed if it differs from the sender's address.",
   "help.channel.password": "The account's password at your provider.",
   "help.queue.first_reply":
-    "Time from entering the queue to the first reply, in opening hours. It overrides the service’s value. The inbox and its rules use the service’s or channel’s `reply_target` instead.",
+    "In a live chat, the time from entering the queue to the first reply, in opening hours. By default the service’s.",
   "help.queue.next_reply":
-    "Time from a later customer message to the reply, in opening hours. It overrides the service’s value. The inbox and its rules use the service’s or channel’s `reply_target` instead.",
+    "In a live chat, the time from a later customer message to the reply, in opening hours. By default the service’s.",
   "help.action": "Bots and agents look things up or change them in your other systems, such as an order or a refund.",
   "help.action.title": "Agents see it beside the conversation.",
   "help.action.webhook": "Choose either a webhook or an MCP server.",
@@ -70,6 +72,7 @@ export default {
   "help.rule.title": "Agents see it in the conversation when the rule acts.",
   "help.rule.order": "Rules with lower numbers run first.",
   "help.rule.disabled": "The rule does not run, but you can still try it.",
+  "help.rule.languages": "Chosen by the customer or an agent, or else detected in the first messages.",
   "help.rule.words": "Separate words or phrases with commas. One must occur as whole words in the message or subject.",
   "help.rule.from": "Email addresses or domains, separated by commas, such as news@example.com, example.org.",
   "help.rule.verified": "Anyone can forge a sender’s address. This requires proof.",
@@ -84,7 +87,7 @@ export default {
   "help.rule.remove_tags": "Other tags stay.",
   "help.rule.assign":
     "Each gets about the same number, and colleagues who are away are skipped. An assignee stays, unless the reply is late.",
-  "help.rule.queue": "The queue’s team then sees the conversation.",
+  "help.rule.queue": "Its members then get the conversation.",
   "help.rule.mention": "They are mentioned in an internal note.",
   "help.rule.note": "Only staff see it.",
   "help.rule.say": "Sent once in a conversation, and never to a machine. The customer still counts as waiting.",

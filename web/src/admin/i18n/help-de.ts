@@ -5,7 +5,6 @@ import serviceTables from "./help-service-de.ts";
 export default {
   unit: "Ein Teil des Unternehmens. Mitarbeitende sehen nur die Gespräche ihrer Einheiten.",
   hours: "Wöchentliche Öffnungszeiten für Services und Bedingungen in Abläufen.",
-  queue: "In einer Warteschlange warten Gespräche auf Agenten.",
   key: "Ein API-Schlüssel für eine Integration oder eine Deployment-Pipeline.",
   sign_in: "Ein OpenID-Connect-Anbieter für das Single Sign-on der Mitarbeitenden.",
   gms: "Aktiviert die Chat-API von Genesys Mobile Services (GMS). Weitere Angaben sind nicht nötig.",
@@ -13,9 +12,8 @@ export default {
   bot: "Ein Bot, der Kunden in einem Ablaufschritt antwortet: aus Ihren Artikeln oder über einen HTTP-Dienst.",
   webhook: "Ein Endpunkt, den Ablaufschritte aufrufen oder der die Ereignisse von Gesprächen erhält.",
   contacts: "Wie wiederkehrende Kunden erkannt werden.",
-  routing: "Routing-Regeln für alle Warteschlangen.",
-  skill: "Eine Fähigkeit, die Agenten haben und Warteschlangen verlangen, auf einer Stufe von 1 bis 5.",
-  workbin: "Eine gemeinsame Ablage für geparkte Gespräche. Jeder Agent hat außerdem eine persönliche.",
+  routing: "Routing-Regeln für alle Teams.",
+  skill: "Eine Fähigkeit, die Agenten haben und Teams verlangen, auf einer Stufe von 1 bis 5.",
   tag: "Ein Tag, das Mitarbeitende, Abläufe und Bots an Gespräche und Kontakte vergeben können.",
   crm_link: "Ein Link aus dem Kontaktbereich in ein anderes System.",
   channel: "Ein Konto bei einem Messaging-Anbieter. Der Name ist Teil der Gesprächs-IDs und darf sich nicht ändern.",
@@ -26,9 +24,9 @@ export default {
 
   "*.title": "Der angezeigte Name.",
   "*.first_reply":
-    "Zeit vom Eintritt in die Warteschlange bis zur ersten Antwort, innerhalb der Öffnungszeiten. Der Wert der Warteschlange hat Vorrang.",
+    "Zeit vom Eintritt in die Warteschlange bis zur ersten Antwort, innerhalb der Öffnungszeiten. Der Wert des Teams hat Vorrang.",
   "*.next_reply":
-    "Zeit von einer späteren Kundennachricht bis zur Antwort, innerhalb der Öffnungszeiten. Der Wert der Warteschlange hat Vorrang.",
+    "Zeit von einer späteren Kundennachricht bis zur Antwort, innerhalb der Öffnungszeiten. Der Wert des Teams hat Vorrang.",
   "*.on_missed": "Standardmäßig werden Agent und Supervisoren gewarnt. Zusätzlich kann ein anderer Agent das Gespräch erhalten.",
   "*.previous_secret": "Das alte Geheimnis während eines Wechsels. Anfragen tragen dann beide Signaturen.",
   "*.roles": "Was erlaubt ist. Keine Rolle schließt eine andere ein.",
@@ -38,30 +36,34 @@ export default {
   "unit.monitoring": "Bei „Sichtbar“ sehen Agenten, dass ein Supervisor mitliest, aber nicht wer.",
   "unit.reads": "Andere Einheiten, deren Kontakte und Kontaktverlauf diese Einheit lesen darf.",
   "hours.closed": "Feiertage und andere Tage, an denen ganztägig geschlossen ist.",
-  "queue.unit": "Die Einheit, der die Warteschlange gehört.",
+  "queue.unit": "Die Einheit, der das Team gehört.",
   "queue.offer_timeout": "So lange hat ein Agent Zeit, ein Angebot anzunehmen.",
-  "queue.priority": "Wer mehrere Warteschlangen bedient, erhält zuerst Kunden aus der mit der höchsten Priorität.",
+  "queue.assign_up_to":
+    "Der Posteingang weist verfügbaren Agenten Gespräche zu, bis alle so viele offene haben. Bei 0 übernehmen sie selbst.",
+  "queue.hours":
+    "Die Öffnungszeiten, in denen Antwortzeiten zählen. Standardmäßig die des Service, die weiterhin bestimmen, wann Kunden chatten können.",
+  "queue.reply_target": "Antwortzeit im Posteingang, in Öffnungsstunden. Standardmäßig die des Service.",
+  "queue.priority": "Wer in mehreren Teams ist, erhält zuerst Kunden aus dem mit der höchsten Priorität.",
   "queue.skills": "Die Skills, die ein Agent braucht, jeweils mit der niedrigsten Stufe.",
   "queue.relax_every":
     "Nach jeder solchen Wartezeit sinken die verlangten Stufen um eins, aber nicht unter 1. Standardmäßig sinken sie nie.",
-  "queue.overflow": "Andere Warteschlangen, deren Agenten ein Gespräch nach einer Wartezeit ebenfalls angeboten wird.",
-  "overflow.queue": "Die andere Warteschlange.",
+  "queue.overflow": "Andere Teams, deren Agenten ein Gespräch nach einer Wartezeit ebenfalls angeboten wird.",
+  "overflow.queue": "Das andere Team.",
   "overflow.after": "Die Wartezeit, nach der ihre Agenten einbezogen werden.",
-  "overflow.skills":
-    "Die Skills, die sie brauchen. Standardmäßig die niedrigsten Stufen, auf die die erste Warteschlange lockert.",
+  "overflow.skills": "Die Skills, die sie brauchen. Standardmäßig die niedrigsten Stufen, auf die das erste Team lockert.",
   "queue.prefer_for":
     "Wie lange ein wiederkehrender Kunde auf seinen letzten Agenten wartet, unabhängig von Skills. Standardmäßig gar nicht.",
   "queue.skill_weight":
     "Die Leerlaufzeit, die beim Vergleich von Agenten einer Skill-Stufe entspricht. Bei 0 zählt nur der längste Leerlauf.",
-  "queue.cooldown": "Zeit ohne Angebote, nachdem ein Agent ein Gespräch dieser Warteschlange abgeschlossen hat.",
+  "queue.cooldown": "Zeit ohne Angebote, nachdem ein Agent ein Gespräch dieses Teams abgeschlossen hat.",
   "queue.missed_max":
     "Nach so vielen verpassten Angeboten in Folge wird ein Agent auf „nicht bereit“ gesetzt. Bei 0 gilt `routing.missed_max`.",
   "queue.pull": "Ob Agenten wartende Gespräche selbst auswählen dürfen. Supervisoren dürfen es immer.",
   "queue.service_level": "Berichte zählen ein Gespräch zum Servicelevel, wenn es innerhalb dieser Zeit angenommen wird.",
-  "queue.service_level_target": "Unter diesem Servicelevel in Prozent heben Berichte die Warteschlange hervor.",
+  "queue.service_level_target": "Unter diesem Servicelevel in Prozent heben Berichte das Team hervor.",
   "queue.short_abandon": "Wer innerhalb dieser Zeit geht, zählt weder gegen den Servicelevel noch zur Abbruchquote.",
   "service.unit": "Die Einheit, der die Gespräche des Service gehören.",
-  "service.queue": "Hier warten die Kunden, sofern kein Ablauf eine andere Warteschlange wählt.",
+  "service.queue": "Dieses Team erhält die Kunden, sofern keine Regel und kein Ablauf ein anderes wählt.",
   "fields.name": "Ein im Formular eindeutiger Name aus `a-z`, `0-9` und `-`.",
   "fields.label": "Die Beschriftung, die Kunden sehen. Standardmäßig der Name.",
   "fields.kind": "Die Art der Eingabe. Standardmäßig E-Mail oder Telefon bei den Namen `email` und `phone`, sonst Text.",
@@ -92,13 +94,13 @@ export default {
   "service.consult_weight": "Wie viel Kapazität eine Rückfrage belegt. Bei 0 können auch ausgelastete Fachleute helfen.",
   "service.retract_within": "Wie lange ein Agent eine eigene Nachricht im Webchat zurückziehen darf. 0 schaltet es ab.",
   "service.async":
-    "Hält Gespräche offen, während der Kunde fort ist, und erlaubt das Parken. Die Inaktivitätsfristen sind dann standardmäßig 24 Stunden und 6 Tage.",
-  "service.park_for": "Die Standardzeit, bis ein geparktes Gespräch fällig wird.",
+    "Hält Gespräche offen, während der Kunde fort ist, und erlaubt das Zurückstellen. Die Inaktivitätsfristen sind dann standardmäßig 24 Stunden und 6 Tage.",
+  "service.park_for": "Die Standardzeit, bis ein zurückgestelltes Gespräch fällig wird.",
   "service.alert_for":
-    "Wie lange der Agent ein vom Kunden gewecktes Gespräch aus seiner Ablage fortsetzen kann, bevor es verteilt wird.",
+    "Wie lange der Agent ein vom Kunden gewecktes Gespräch aus seinem Ordner fortsetzen kann, bevor es verteilt wird.",
   "service.wake_prefer_for": "Wie lange ein gewecktes Gespräch auf den bisherigen Agenten wartet.",
   "service.wake_step":
-    "Der Schritt, bei dem ein gewecktes Gespräch weitergeht. Standardmäßig kehrt es in seine letzte Warteschlange zurück.",
+    "Der Schritt, bei dem ein gewecktes Gespräch weitergeht. Standardmäßig kehrt es in sein letztes Team zurück.",
   "service.reopen_within":
     "Wie lange nach dem Ende ein Kunde den Verlauf in einem neuen Gespräch fortsetzen darf. 0 schaltet es ab.",
   "service.email_channel":
@@ -112,10 +114,10 @@ export default {
   "agent.nick": "Der Name, den Kunden sehen.",
   "agent.units": "Die Einheiten, deren Gespräche der Agent sieht. Die zuerst gewählte ist die Stammeinheit.",
   "agent.roles": "Keine Rolle schließt eine andere ein. „Bot“ kennzeichnet ein Programm und lässt sich nicht kombinieren.",
-  "agent.queues": "Die Warteschlangen, die der Agent bedient.",
+  "agent.queues": "Die Teams, zu denen der Agent gehört.",
   "agent.capacity": "Jeder Chat zählt mit dem Gewicht seines Service. Bei 0 erhält der Agent keine Angebote.",
   "agent.skills": "Die Skills des Agenten, jeweils mit einer Stufe von 1 bis 5.",
-  "agent.resume_allowance": "So viele Gespräche darf der Agent über seine Kapazität hinaus aus seiner Ablage fortsetzen.",
+  "agent.resume_allowance": "So viele Gespräche darf der Agent über seine Kapazität hinaus aus seinem Ordner fortsetzen.",
   "agent.away_until":
     "Tag oder Zeitpunkt der Rückkehr, etwa 2027-03-01 (UTC). Bis dahin sieht das Team sofort, was im Posteingang auf den Agenten wartet.",
   "agent.disabled":
@@ -135,9 +137,9 @@ export default {
   "accounts.previous_encryption_key": "Der Schlüssel, der ersetzt wird. Ein Konto wechselt beim nächsten App-Code zum neuen.",
   "accounts.notify":
     "Mailt Agenten höchstens alle 15 Minuten die Zahl ihrer neuen ungelesenen und unbetreuten Gespräche und Erwähnungen. Braucht einen Mailserver.",
-  "accounts.slack_url": "Die URL eines eingehenden Slack-Webhooks, der die Zahlen zur neuen Arbeit des ganzen Teams erhält.",
+  "accounts.slack_url": "Die URL eines eingehenden Slack-Webhooks, der die Zahlen zur neuen Arbeit aller Kollegen erhält.",
   "accounts.teams_url":
-    "Die Webhook-URL eines Workflows in Microsoft Teams, der die Zahlen zur neuen Arbeit des ganzen Teams erhält.",
+    "Die Webhook-URL eines Workflows in Microsoft Teams, der die Zahlen zur neuen Arbeit aller Kollegen erhält.",
   "agent.notify": "Ob der Agent E-Mails zu neuer Arbeit erhält. Ohne Angabe gilt die Einstellung für alle Konten.",
   "accounts.staff_url":
     "Wo Mitarbeitende Holdfast öffnen, etwa `https://desk.example.com`. Damit und mit einem Mailserver können sie ihr Passwort selbst zurücksetzen.",
@@ -226,10 +228,13 @@ export default {
   "contacts.ignore": "Platzhalter, die nie jemanden identifizieren, etwa `none@example.com`.",
   "routing.priority_aging": "Die Wartezeit, die einem Prioritätspunkt entspricht. Standardmäßig gilt die Priorität strikt.",
   "routing.missed_max":
-    "Nach so vielen verpassten Angeboten in Folge wird ein Agent auf „nicht bereit“ gesetzt, sofern die Warteschlange keine eigene Grenze hat. 0 bedeutet nie.",
+    "Nach so vielen verpassten Angeboten in Folge wird ein Agent auf „nicht bereit“ gesetzt, sofern das Team keine eigene Grenze hat. 0 bedeutet nie.",
   "routing.balance_load":
     "Angebote gehen an den Agenten mit dem geringsten Anteil belegter Kapazität. Bei gleichem Anteil entscheiden Leerlauf und Skill-Stufen.",
-  "workbin.unit": "Die Einheit, deren Agenten hier Gespräche parken und fortsetzen dürfen.",
+  "workbin.unit": "Die Einheit, deren Agenten hier Gespräche zurückstellen und fortsetzen dürfen.",
+  "tag.priority":
+    "Erhöht die Priorität eines Gesprächs, das dieses Tag hat oder dessen Kontakt es hat. Von mehreren Tags zählt das höchste.",
+  "tag.reply_target": "Verkürzt die Antwortzeit im Posteingang auf diesen Wert, in Öffnungsstunden.",
   "tag.units": "Die Einheiten, die das Tag vergeben dürfen. Standardmäßig alle.",
   "crm_link.units": "Die Einheiten, deren Gespräche den Link zeigen. Standardmäßig alle.",
   "crm_link.url": "Die URL als Vorlage, deren Werte kodiert werden. Schema und Host müssen fest sein.",

@@ -15,7 +15,7 @@ export default {
   "timers.on_unanswered": "Was geschieht, wenn der Agent dem Kunden bis zum Inaktivitätshinweis nichts schreibt.",
   "service.texts": "Standardnachrichten an Kunden. Jede ist eine Vorlage und kann übersetzt werden.",
   "texts.closed": "Wird außerhalb der Öffnungszeiten gesendet.",
-  "texts.nobody": "Wird gesendet, wenn kein Agent für die Warteschlange angemeldet ist.",
+  "texts.nobody": "Wird gesendet, wenn kein Agent des Teams angemeldet ist.",
   "texts.waited": "Wird nach der längsten Wartezeit gesendet.",
   "texts.idle": "Wird gesendet, bevor ein Chat wegen Inaktivität beendet wird.",
   "texts.again": "Wird gesendet, wenn der Agent gegangen ist und der Kunde wieder wartet.",

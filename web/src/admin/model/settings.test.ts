@@ -20,8 +20,15 @@ test("a message names keys of its own table and of other sections", () => {
 });
 
 test("what the admin typed is not taken for a key", () => {
-  expect(parts("no queue `keep`")).toEqual(["no queue ", { code: "keep" }]);
+  expect(parts("no queue `keep`")).toEqual(["no team ", { code: "keep" }]);
   expect(parts("`constructor` [abc]")).toEqual([{ code: "constructor" }, " ", "[abc]"]);
+});
+
+test("the server's texts use the words of the pages, but names stay", () => {
+  expect(parts("A queue's value counts from entering the queue, unless its queue is full.")).toEqual([
+    "A team's value counts from entering the queue, unless its queue is full.",
+  ]);
+  expect(parts("agents park it in the workbin `parked`")).toEqual(["agents snooze it in the folder ", { code: "parked" }]);
 });
 
 test("a key without a group is advanced, unless it is required or the form is short", () => {

@@ -43,6 +43,18 @@ const REWRITES: [RegExp, string][] = [
   [/Without this table/g, "Without these settings"],
 ];
 
+/** The pages' words for those of the file. "Queue" remains for the line in which chats wait. */
+const VOCABULARY: [RegExp, string][] = [
+  [/\b(?<!\b(?:in|entering) the )queue(s?)\b(?! is full| announcements| position| the customer| has reached)/g, "team$1"],
+  [/\b(?:A group )?workbin/g, "folder"],
+  [/\bdisposition/g, "outcome"],
+  [/\bpark(?:e(d)|(s))?\b/g, "snooze$1$2"],
+  [/\bteam inbox/g, "inbox"],
+  [/the whole team's/g, "everybody's"],
+];
+
+const reworded = (text: string): string => VOCABULARY.reduce((result, [from, to]) => result.replace(from, to), text);
+
 /** After these words, backticks enclose a name that the admin chose. */
 const BEFORE_NAME = /\b(service|queue|step|flow|agent|template|channel|such as|, not) $/;
 
@@ -69,7 +81,7 @@ function resolve(root: Schema, at: Setting, written: string): Part {
 export function mentions(root: Schema, at: Setting, text: string): Part[] {
   const parts = REWRITES.reduce((result, [from, to]) => result.replace(from, to), text).split(/(`[^`]*`|\[\w+\])/);
   return parts.map((part, index) => {
-    if (index % 2 === 0) return part;
+    if (index % 2 === 0) return reworded(part);
     const inner = part.slice(1, -1);
     if (part.startsWith("[")) return root["x-order"]?.includes(inner) ? { section: inner, path: [] } : part;
     return BEFORE_NAME.test(parts[index - 1] ?? "") ? { code: inner } : resolve(root, at, inner);

@@ -1,50 +1,31 @@
 /** The fields that make a response a macro. */
 
-import { useSignal } from "@preact/signals";
 import type { ResponseEffects } from "../../api/index.ts";
-import { agentName, availableTags, choices, isLarge, learnChoices, queueTitle } from "../../staff/choices.ts";
+import { agentName, availableTags, choices, isLarge, queueTitle } from "../../staff/choices.ts";
 import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
-import { retryStaff } from "../../staff/index.ts";
 import { stepLabel } from "../../staff/macros/steps.ts";
-import { isAdmin } from "../../staff/me.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
-import { uid } from "../../transport/index.ts";
 import { Field } from "../../ui/index.tsx";
-import { nameFrom } from "../model/name.ts";
 import { tResponses as t } from "./i18n.ts";
-import { reason } from "./library.ts";
 
 const SNOOZE_HOURS = [1, 4, 24, 48, 72, 168, 336];
 
-/** Adds a tag to the configuration, and returns its name. */
-async function createTag(title: string): Promise<string> {
-  await learnChoices();
-  const stem = nameFrom("tag", title);
-  const name = stem && !availableTags().includes(stem) ? stem : `tag-${Date.now()}`;
-  await retryStaff("POST /v1/admin/config/changes", {
-    header: { "If-Match": String(choices.peek()?.version), "Idempotency-Key": uid() },
-    body: { edits: [{ section: "tag", name, create: true, set: { title } }] },
-  });
-  await learnChoices();
-  return name;
-}
-
 export function Effects({ effects, onChange }: { effects: ResponseEffects; onChange: (change: ResponseEffects) => void }) {
   const { queue, agent, then, snooze_hours } = effects;
-  const trouble = useSignal("");
   const tags = (key: "add_tags" | "remove_tags") => {
     const own = effects[key] ?? [];
-    const change = ({ add = [], remove = [] }: { add?: string[]; remove?: string[] }) => {
-      trouble.value = "";
+    const change = ({ add = [], remove = [] }: { add?: string[]; remove?: string[] }) =>
       onChange({ [key]: [...own.filter((tag) => !remove.includes(tag)), ...add] });
-    };
-    const create = (title: string) =>
-      createTag(title).then(
-        (tag) => change({ add: [tag] }),
-        (problem) => (trouble.value = reason(problem)),
-      );
-    const onCreate = isAdmin.value && key === "add_tags" ? create : undefined;
-    return <Tags label={t(key)} addLabel={t(key)} tags={own} available={availableTags()} onChange={change} onCreate={onCreate} />;
+    return (
+      <Tags
+        label={t(key)}
+        addLabel={t(key)}
+        tags={own}
+        available={availableTags()}
+        onChange={change}
+        creates={key === "add_tags"}
+      />
+    );
   };
   const { queues = [], agents = [] } = choices.value ?? {};
   const chosen = queue ? `queue ${queue}` : agent ? `agent ${agent}` : "";
@@ -66,11 +47,6 @@ export function Effects({ effects, onChange }: { effects: ResponseEffects; onCha
       </legend>
       {tags("add_tags")}
       {tags("remove_tags")}
-      {trouble.value && (
-        <p class="refusal" role="alert">
-          {trouble}
-        </p>
-      )}
       <div class="row wraps" role="radiogroup" aria-label={t("ending")}>
         {([null, "snooze", "complete"] as const).map((then) => (
           <label key={then} class="row">

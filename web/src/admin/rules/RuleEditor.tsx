@@ -5,23 +5,21 @@ import { ask, asked } from "../../staff/address.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { RemoveButton } from "../form/Collections.tsx";
 import { EntryForm } from "../form/EntryForm.tsx";
-import { type Catalog, useCatalog } from "../model/catalog.ts";
-import { entrySchema } from "../model/center.ts";
+import { useCatalog } from "../model/catalog.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
-import { schemaAt } from "../model/schema.ts";
 import { type Values, withKey } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
-import { keyLabel, valueText } from "../model/words.ts";
+import { keyLabel } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Backtest } from "./Backtest.tsx";
-import { Assignees, CommaList, Reply, TagList } from "./controls.tsx";
+import { Assignees, CommaList, LanguageList, Reply, TagList } from "./controls.tsx";
 import { tRules as t } from "./i18n.ts";
 import { ACTIONS, CONDITIONS, NAMED, sentence } from "./sentence.ts";
 
 import "./rules.css";
 
-const CONTROLS = { words: CommaList, from: CommaList, add_tags: TagList, assign: Assignees, say: Reply };
+const CONTROLS = { languages: LanguageList, words: CommaList, from: CommaList, add_tags: TagList, assign: Assignees, say: Reply };
 /** The parts that only some triggers allow. */
 const TRIGGERS: Record<string, string[]> = { words: ["message"], snooze: ["message", "entered"] };
 /** What adding a part sets. The others start empty. */
@@ -32,8 +30,6 @@ const FIRST_VALUES: Record<string, Values> = {
   snooze: { snooze: "1d" },
   dismiss: { dismiss: true, when: "entered" },
 };
-
-const TARGETS_MAX = 10;
 
 interface RuleProps {
   stored: StoredEntry;
@@ -49,28 +45,15 @@ export default function RuleEditor({ stored, values }: RuleProps) {
         <Backtest name={stored.name} rule={values} />
       </div>
       <EntryForm stored={stored} only={["title", "when"]} />
-      {catalog && ["overdue", "unattended"].includes(String(values["when"])) && <ReplyTargets catalog={catalog} />}
+      {["overdue", "unattended"].includes(String(values["when"])) && (
+        <p>
+          <Link to={{ section: "queue" }}>{t("target")}</Link>
+        </p>
+      )}
       <Parts kind="if" keys={CONDITIONS} stored={stored} values={values} />
       <Parts kind="do" keys={ACTIONS} stored={stored} values={values} />
       <EntryForm stored={stored} only={isTechnical.value ? ["disabled", "order"] : ["disabled"]} />
     </div>
-  );
-}
-
-/** Links to the settings that make a reply late: those of the services, and of the channels that have their own. */
-function ReplyTargets({ catalog }: { catalog: Catalog }) {
-  const field = "reply_target";
-  const owners = [...catalog("service"), ...catalog("channel").filter(({ values }) => field in values)];
-  const link = ({ section, name, title, values }: (typeof owners)[number]) => (
-    <Link key={`${section} ${name}`} to={{ section, name, field }}>
-      {title}: {field in values ? valueText(schemaAt(entrySchema(section), [field]), values[field]) : t("target.default")}
-    </Link>
-  );
-  return (
-    <section>
-      <p class="soft">{t("target", { label: keyLabel("service", [field]) })}</p>
-      <div class="row wrap">{owners.slice(0, TARGETS_MAX).map(link)}</div>
-    </section>
   );
 }
 
@@ -79,6 +62,9 @@ function Parts({ kind, keys, stored, values }: RuleProps & { kind: "if" | "do"; 
   // A part stays while it is emptied. The address names the part that has the focus.
   const kept = useSignal<string[]>([]);
   const shown = keys.filter((key) => key in values || key === asked.value["field"] || kept.value.includes(key));
+  // A rule on the language usually chooses a team, so that part is offered first.
+  const wantsTeam = kind === "do" && shown.length === 0 && asked.value["field"] === "languages";
+  if (wantsTeam) shown.push("queue");
   if (shown.some((key) => !kept.value.includes(key))) kept.value = shown;
   const isOffered = (key: string) =>
     TRIGGERS[key]?.includes(String(values["when"])) ?? (isTechnical.value || (key !== "if" && key !== "set"));

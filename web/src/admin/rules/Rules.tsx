@@ -2,12 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
-import { useAction, useResource } from "../../staff/requests.ts";
-import { BellIcon, Button, CloseIcon, PersonIcon, PlusIcon, TagIcon, TrayIcon, UpIcon } from "../../ui/index.tsx";
-import { catalogOf, type Listed, useCatalog } from "../model/catalog.ts";
-import { activeVersion, listEntries, sectionSchema } from "../model/center.ts";
+import { useAction } from "../../staff/requests.ts";
+import { BellIcon, Button, CloseIcon, GlobeIcon, PersonIcon, PlusIcon, TagIcon, TrayIcon, UpIcon } from "../../ui/index.tsx";
+import { type Listed, useCatalog } from "../model/catalog.ts";
+import { sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
-import type { StoredEntry } from "../model/edits.ts";
 import { nameFrom } from "../model/name.ts";
 import { asFlag, type Values } from "../model/values.ts";
 import { errorText, sectionTitle } from "../model/words.ts";
@@ -21,35 +20,26 @@ import { Backtest } from "./Backtest.tsx";
 import { splitList, tagNamed } from "./controls.tsx";
 import { tRules as t } from "./i18n.ts";
 import { NAMED, sentence } from "./sentence.ts";
+import { useRules } from "./stored.ts";
 
 import "./rules.css";
 
 const section = "rule";
 /** `field` is the part that the manager fills in. */
 const EXAMPLES = [
+  { id: "language", icon: GlobeIcon, field: "languages", values: { when: "message" } },
   { id: "refunds", icon: TagIcon, field: "assign", values: {} },
-  { id: "share", icon: PersonIcon, field: "assign", values: { when: "entered" } },
+  { id: "share", icon: PersonIcon, field: "assign_up_to", values: {} },
   { id: "overdue", icon: BellIcon, field: "mention", values: { when: "overdue" } },
   { id: "notices", icon: TrayIcon, field: "from", values: { when: "entered", dismiss: true } },
 ] as const;
 
-const orderOf = ({ values }: Listed) => Number(values["order"] ?? 100);
-
-async function readRules(cursor?: string): Promise<StoredEntry[]> {
-  const page = await listEntries(section, { cursor });
-  const rules = page.entries.map(({ name, values }) => ({ section, name, version: page.version, base: values as Values }));
-  return page.cursor ? [...rules, ...(await readRules(page.cursor))] : rules;
-}
-
 export default function Rules() {
   const draft = useDraft();
-  const stored = useResource(readRules, "", activeVersion.value);
+  const { stored, rules, order } = useRules();
   const catalog = useCatalog(...NAMED);
   const isNaming = useSignal(false);
   const { error, run } = useAction(errorText);
-  const all = catalogOf(stored.data.value ?? [], draft.entries.value)(section);
-  const rules = all.toSorted((one, other) => orderOf(one) - orderOf(other) || (one.name < other.name ? -1 : 1));
-  const order = Math.max(0, ...rules.map(orderOf)) + 10;
   const create = async (title: string, values: Values) => {
     const entry = await unusedEntry(draft, section, nameFrom(section, title));
     draft.put(entry, { title, order, ...values });
@@ -62,6 +52,7 @@ export default function Rules() {
     return create(t("example.refunds.second"), { when: "entered", has_tags: tags, order: order + 10 });
   };
   const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) => {
+    if (id === "share") return go({ section: "queue", field });
     // The title is also the note that the supervisor gets.
     const title = t(id === "overdue" ? "example.overdue.title" : `example.${id}`);
     go({ section, name: await (id === "refunds" ? createRefunds() : create(title, values)), field });

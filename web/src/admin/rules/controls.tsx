@@ -8,6 +8,7 @@ import { useAction } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { Localized, listChange } from "../form/Collections.tsx";
 import { type ControlProps, FormContext } from "../form/context.ts";
+import { Languages } from "../form/Languages.tsx";
 import { ReferenceList } from "../form/References.tsx";
 import { catalogOf, listStored } from "../model/catalog.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
@@ -45,6 +46,10 @@ export function CommaList(props: ControlProps) {
     />
   );
 }
+
+export const LanguageList = (props: ControlProps) => (
+  <Languages {...props} codes={asList(props.value).map(String)} onChange={(codes) => listChange(props, codes)} />
+);
 
 /** Converts a text, or each of its translations. */
 function converted(value: Value | undefined, convert: (text: string) => string): Value | undefined {

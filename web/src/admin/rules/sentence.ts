@@ -1,6 +1,6 @@
 /** The parts of a rule, and the rule as a sentence. */
 
-import { language } from "../../i18n/index.ts";
+import { language, languageName } from "../../i18n/index.ts";
 import { type Catalog, titleIn } from "../model/catalog.ts";
 import { entrySchema } from "../model/center.ts";
 import { entryOf, schemaAt } from "../model/schema.ts";
@@ -9,7 +9,7 @@ import { valueText } from "../model/words.ts";
 import en from "./i18n/en.ts";
 import { tRules as t } from "./i18n.ts";
 
-export const CONDITIONS = "words from verified sender services channels has_tags lacks_tags assignment if".split(" ");
+export const CONDITIONS = "languages words from verified sender services channels has_tags lacks_tags assignment if".split(" ");
 export const ACTIONS = "add_tags remove_tags assign queue mention note say snooze dismiss set".split(" ");
 /** The sections whose entries a rule can name. */
 export const NAMED = ["tag", "agent", "queue", "channel", "service"];
@@ -25,6 +25,7 @@ function clause(key: string, rule: Values, catalog: Catalog): string[] {
   const section = entryOf(schema)["x-section"];
   const items = asList(value).map((item) => {
     if (section) return titleIn(catalog, section, String(item));
+    if (key === "languages") return languageName(String(item));
     return key === "words" ? `“${item}”` : valueText(entryOf(schema), item);
   });
   return [t(text, { value: list(items, CONDITIONS.includes(key) || key === "assign" ? "disjunction" : "conjunction") })];

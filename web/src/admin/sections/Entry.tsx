@@ -23,6 +23,14 @@ const ChannelSetup = lazy(() => import("./channel/ChannelSetup.tsx"));
 const ActionTest = lazy(() => import("./ActionTest.tsx"));
 const RuleEditor = lazy(() => import("../rules/RuleEditor.tsx"));
 const ServicePage = lazy(() => import("../service/ServicePage.tsx"));
+const TeamPage = lazy(() => import("../teams/TeamPage.tsx"));
+
+/** The sections whose form is more than their keys. */
+const FORMS = new Map([
+  ["service", ServicePage],
+  ["rule", RuleEditor],
+  ["queue", TeamPage],
+]);
 
 export function Entry({ section, name }: EntryId) {
   const draft = useDraft();
@@ -84,7 +92,7 @@ function Content({ stored }: { stored: StoredEntry }) {
     </>
   );
   if (section === "channel") return <ChannelSetup stored={stored} values={values} status={status} />;
-  const Form = section === "service" ? ServicePage : section === "rule" ? RuleEditor : PlainForm;
+  const Form = FORMS.get(section) ?? PlainForm;
   return (
     <>
       {status}

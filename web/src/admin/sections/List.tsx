@@ -33,6 +33,7 @@ const TILES: Partial<Record<string, FunctionComponent>> = {
   flow: lazy(() => import("./flow/FlowTemplates.tsx")),
   channel: lazy(() => import("./channel/ChannelTiles.tsx")),
 };
+const TeamTable = lazy(() => import("../teams/TeamTable.tsx"));
 /** Above tiles, a list of at most this length has no search. */
 const SHORT_LIST = 10;
 
@@ -92,6 +93,7 @@ export function List({ section }: { section: string }) {
         {({ entries }) => {
           const rows = [...created.filter(({ name }) => !entries.some((one) => one.name === name)), ...entries] as Row[];
           if (rows.length === 0) return hasSearch && <p>{t(query.value ? "list.noMatch" : "list.empty")}</p>;
+          if (section === "queue") return <TeamTable rows={rows} nameOf={(row) => <Name section={section} {...row} />} />;
           return <Table section={section} rows={rows} selected={canSelect ? selected : undefined} />;
         }}
       </Loaded>
@@ -107,11 +109,22 @@ interface Row {
   values?: Values;
 }
 
+function Name({ section, name, values }: Row & { section: string }) {
+  const pending = useDraft().find({ section, name });
+  const { field } = asked.value;
+  return (
+    <>
+      <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
+      {values?.["disabled"] === true && <span class="chip">{t("state.disabled")}</span>}{" "}
+      {pending && <span class="chip">{draftState(pending)}</span>}
+    </>
+  );
+}
+
 function Table({ section, rows, selected }: { section: string; rows: Row[]; selected?: { value: string[] } }) {
   const draft = useDraft();
   const table = entrySchema(section);
   const keys = columns(table, keysOf(table, undefined)).filter(({ name }) => !isImplied(section, [name]));
-  const { field } = asked.value;
   const names = rows.map(({ name }) => name);
   const chosen = new Set(selected?.value);
   const isAllSelected = names.every((name) => chosen.has(name));
@@ -150,9 +163,7 @@ function Table({ section, rows, selected }: { section: string; rows: Row[]; sele
                 </td>
               )}
               <th scope="row">
-                <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
-                {values?.["disabled"] === true && <span class="chip">{t("state.disabled")}</span>}{" "}
-                {pending && <span class="chip">{draftState(pending)}</span>}
+                <Name section={section} name={name} values={values} />
                 {section === "agent" && (
                   <p class="soft small-text">{[...new Set([name, values?.["email"] ?? name])].join(" · ")}</p>
                 )}

@@ -1,6 +1,7 @@
 /** Asks for the name of a new entry, and adds it to the draft with useful first values. */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Field } from "../../ui/index.tsx";
@@ -17,6 +18,8 @@ import { go } from "../parts/Link.tsx";
 
 /** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
 export const NEW_CAPACITY = 3;
+
+const NEW_ASSIGNMENT_LIMIT = 5;
 
 const EXAMPLE_PARAMETERS = { type: "object", properties: { order: { type: "string" } }, required: ["order"] };
 
@@ -58,6 +61,7 @@ export async function firstValues(draft: Draft, section: string, name: string, t
   if (section === "key") values["key_sha256"] = await draft.generateKey();
   // Otherwise the inbox shows agents no waiting conversations.
   if (section === "queue") values["pull"] = true;
+  if (section === "queue" && level.value >= 7) values["assign_up_to"] = NEW_ASSIGNMENT_LIMIT;
   // Reports count a disposition only if its service lists it.
   if (section === "service") values["dispositions"] = t("new.dispositions").split(", ");
   if (section === "agent") {
@@ -72,9 +76,11 @@ interface NewEntryProps {
   /** The proposed name and the values of a template. */
   preset?: { title: string; values: () => Promise<Values> };
   onClose: () => void;
+  /** Further fields. */
+  children?: ComponentChildren;
 }
 
-export function NewEntry({ section, preset, onClose }: NewEntryProps) {
+export function NewEntry({ section, preset, onClose, children }: NewEntryProps) {
   const draft = useDraft();
   const typed = useSignal(preset?.title ?? "");
   const taken = useSignal("");
@@ -113,6 +119,7 @@ export function NewEntry({ section, preset, onClose }: NewEntryProps) {
       />
       {typed.value.trim() && !isValid && <p class="soft">{t("new.rule")}</p>}
       {name && (isTechnical.value || section === "agent") && <p class="soft">{t("new.storedAs", { name })}</p>}
+      {children}
     </FormDialog>
   );
 }

@@ -26,6 +26,8 @@ export function FormDialog({ title, action, disabled, error, isFinal, extra, onS
       <form
         onSubmit={(submit) => {
           submit.preventDefault();
+          // The dialog may be within another form.
+          submit.stopPropagation();
           if (!disabled) onSubmit?.(new FormData(submit.currentTarget));
         }}
       >

@@ -21,6 +21,7 @@ export default {
   "field.text": "Text",
   "field.language": "Sprache",
   "field.url": "Öffentlicher Link",
+  "field.services": "Services (Marken)",
   "field.units": "Einheiten",
   "field.questions": "Beispielfragen",
   "field.internal": "Intern",
@@ -29,7 +30,7 @@ export default {
   "questions.hint": "eine pro Zeile, so wie Kunden fragen",
   "language.hint": "etwa de; leer für alle Kunden",
   "units.hint": "ohne Auswahl für alle",
-  "internal.long": "Intern: nur für das Team, der Bot verwendet ihn nie",
+  "internal.long": "Intern: nur für Mitarbeitende, der Bot verwendet ihn nie",
   personal: "Verwenden Sie keine personenbezogenen Daten: Frühere Versionen bleiben erhalten, auch nach einer Löschanfrage.",
   foreign: "Dieser Artikel gilt auch für andere Einheiten. Nur ein Admin kann ihn ändern.",
   conflict:

@@ -19,6 +19,7 @@ export default {
   "field.text": "Text",
   "field.language": "Language",
   "field.url": "Public link",
+  "field.services": "Services (brands)",
   "field.units": "Units",
   "field.questions": "Example questions",
   "field.internal": "Internal",

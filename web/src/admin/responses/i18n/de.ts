@@ -37,7 +37,7 @@ const de: ResponsesTexts = {
   remove_tags: "Tag entfernen",
   assign: "Zuweisen an",
   "assign.none": "Keine Änderung",
-  "assign.queue": "Warteschlange {name}",
+  "assign.queue": "Team {name}",
   ending: "Danach",
   "ending.open": "Offen lassen",
   "ending.snooze": "Zurückstellen",

@@ -35,7 +35,7 @@ const en = {
   remove_tags: "Remove a tag",
   assign: "Assign to",
   "assign.none": "No change",
-  "assign.queue": "Queue {name}",
+  "assign.queue": "Team {name}",
   ending: "Afterwards",
   "ending.open": "Keep open",
   "ending.snooze": "Snooze",

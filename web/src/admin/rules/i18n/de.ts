@@ -3,6 +3,8 @@ import type { RuleTexts } from "../i18n.ts";
 export default {
   new: "Neue Regel",
   examples: "Mit einem Beispiel beginnen",
+  "example.language": "Nach Sprache verteilen",
+  "example.language.detail": "Leitet Kunden auf jedem Kanal zum Team für ihre Sprache.",
   "example.refunds": "Erstattungen taggen und verteilen",
   "example.refunds.detail":
     "Zwei Regeln: Eine taggt und verteilt nach Wörtern, die andere verteilt, was später in den Posteingang kommt.",
@@ -11,9 +13,10 @@ export default {
   "example.refunds.words": "Erstattung, Rückerstattung, Geld zurück",
   "example.refunds.tag": "Erstattung",
   "example.share": "Neue Gespräche verteilen",
-  "example.share.detail": "Weist jedes neue Gespräch im Posteingang einer von mehreren Personen zu.",
+  "example.share.detail":
+    "Setzen Sie das Zuweisungslimit eines Teams: Verfügbare Mitglieder erhalten neue Gespräche dann von selbst.",
   "example.overdue": "Überfällige Antworten melden",
-  "example.overdue.detail": "Benachrichtigt die Teamleitung, wenn ein Kunde zu lange wartet.",
+  "example.overdue.detail": "Benachrichtigt einen Supervisor, wenn ein Kunde zu lange wartet.",
   "example.overdue.title": "Die Antwort an diesen Kunden ist überfällig",
   "example.notices": "Mitteilungen eines Absenders ablegen",
   "example.notices.detail": "Schließt E-Mails, die keine Antwort brauchen. Sie bleiben im Verlauf.",
@@ -26,10 +29,9 @@ export default {
   "if.add": "Bedingung hinzufügen",
   do: "Dann",
   "do.add": "Aktion hinzufügen",
-  "do.help": "Tags wirken in jedem Gespräch. Die anderen Aktionen wirken im Team-Posteingang, nicht in Live-Chats.",
-  target:
-    "Wann eine Antwort überfällig ist, bestimmt „{label}“ im Service oder Kanal. Standard sind 8 Stunden, bei Messengern und SMS 1 Stunde.",
-  "target.default": "Standard",
+  "do.help":
+    "Tags wirken in jedem Gespräch, ebenso das Verschieben in ein Team nach Sprache. Die anderen Aktionen wirken nur im Posteingang, nicht in Live-Chats.",
+  target: "Alle Antwortzeiten ansehen, die bestimmen, wann eine Antwort spät ist",
   "tag.new": "Neues Tag",
   "tag.add": "Hinzufügen",
   "when.message": "Wenn ein Kunde schreibt",
@@ -39,6 +41,7 @@ export default {
   sentence: "{when}: {actions}.",
   "sentence.if": "{when}, falls {conditions}: {actions}.",
   "says.nothing": "noch nichts tun",
+  "says.languages": "die Sprache des Kunden {value} ist",
   "says.words": "die Nachricht {value} enthält",
   "says.from": "der Absender {value} ist",
   "says.verified": "der Absender bestätigt ist",
@@ -70,8 +73,8 @@ export default {
   },
   "test.invalid": "Korrigieren Sie zuerst die Fehler in Ihren Änderungen.",
   "test.answered": {
-    one: "Das Team hat {count} davon beantwortet, das diese Regel geschlossen hätte.",
-    other: "Das Team hat {count} davon beantwortet, die diese Regel geschlossen hätte.",
+    one: "Kollegen haben {count} davon beantwortet, das diese Regel geschlossen hätte.",
+    other: "Kollegen haben {count} davon beantwortet, die diese Regel geschlossen hätte.",
   },
   "test.example": "Beispiel {number}",
 } satisfies RuleTexts;

@@ -7,7 +7,7 @@ import type { StoredEntry } from "../../model/edits.ts";
 import { keysOf } from "../../model/schema.ts";
 import type { Values } from "../../model/values.ts";
 import { isTechnical } from "../../model/view.ts";
-import { choiceLabel, entryName } from "../../model/words.ts";
+import { choiceLabel } from "../../model/words.ts";
 import { Fold } from "../../parts/Fold.tsx";
 import { tChannel as t } from "./i18n.ts";
 import { Mailbox } from "./Mailbox.tsx";
@@ -17,7 +17,6 @@ const NOT_FOR_EMAIL = ["api_url", "media_hosts", "paid", "upstream", "share", "t
 
 export function Account({ stored, values, provider }: { stored: StoredEntry; values: Values; provider: Provider | undefined }) {
   const publicUrl = useDraft().find({ section: "messaging", name: "" });
-  const service = useDraft().find({ section: "service", name: String(values["service"]) });
   const isUseful = (key: string) => key !== "kind" && (provider !== "email" || key in values || !NOT_FOR_EMAIL.includes(key));
   const keys = keysOf(entrySchema("channel"), values).map(({ name }) => name);
   return (
@@ -38,13 +37,6 @@ export function Account({ stored, values, provider }: { stored: StoredEntry; val
         <Mailbox stored={stored} values={values} keys={keys.filter(isUseful)} />
       ) : (
         <EntryForm stored={stored} only={isTechnical.value ? undefined : keys.filter(isUseful)} />
-      )}
-      {service && !service.base && (
-        <>
-          <h2>{t("service.new", { name: entryName(service) })}</h2>
-          <p class="soft">{t("service.about")}</p>
-          <EntryForm stored={service} only={["queue", "hours", "flow"]} />
-        </>
       )}
     </>
   );

@@ -14,6 +14,8 @@ interface DiagramProps {
   selected: number;
   /** The step that the trial chat has reached. */
   reached: string | undefined;
+  /** The steps to which no path leads. */
+  unreachable: number[];
   hasError: (index: number) => boolean;
   onSelect: (index: number) => void;
   onAdd: (exit: Exit) => void;
@@ -62,6 +64,7 @@ function StepBox({
   down,
   selected,
   reached,
+  unreachable,
   hasError,
   onSelect,
   onAdd,
@@ -78,6 +81,8 @@ function StepBox({
           <b class="grow cut">{`${number}. ${kindText(step)}`}</b>
           {hasError(index) ? (
             <span>{t("hasError")}</span>
+          ) : unreachable.includes(index) ? (
+            <span class="flow-unreachable">{t("unreachable")}</span>
           ) : reached === nameOf(step) ? (
             <span class="flow-reached">{t("reached")}</span>
           ) : (

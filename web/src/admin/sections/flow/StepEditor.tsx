@@ -5,13 +5,14 @@ import { useContext, useLayoutEffect } from "preact/hooks";
 import { FormDialog } from "../../../staff/parts/FormDialog.tsx";
 import { Button, PlusIcon } from "../../../ui/index.tsx";
 import { FormContext, findingsAt } from "../../form/context.ts";
+import { Notice } from "../../parts/Notice.tsx";
 import { Tile } from "../../parts/Tile.tsx";
 import { Diagram } from "./Diagram.tsx";
 import { closedWhenSolved, forked, insert, named, skippable } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
 import { ACTION_ICONS } from "./icons.ts";
 import { StepForm } from "./StepForm.tsx";
-import { ACTIONS, actionOf, CLOSED, type Exit, indexOf, isAfterChat, nameOf, type Step } from "./steps.ts";
+import { ACTIONS, actionOf, CLOSED, type Exit, indexOf, isAfterChat, nameOf, type Step, unreachable } from "./steps.ts";
 import { ending, newStep } from "./templates.ts";
 import { type Flow, firstText } from "./words.ts";
 
@@ -51,13 +52,21 @@ export function StepEditor({ flow, selected, reached, onChange }: StepEditorProp
     const linked = actionOf(step) === "pass" ? forked(all, added, ending(isAfter)) : skippable(all, added);
     change(closedWhenSolved(linked, added, ending(isAfter)), added);
   };
+  const wakeSteps = flow.catalog("service").map(({ values }) => String(values["wake_step"] ?? ""));
+  const unused = unreachable(steps, wakeSteps);
   return (
     <>
       <div class="flow-picture">
+        {unused.length > 0 && (
+          <Notice kind="warning">
+            {t("unreachable.about", { count: unused.length, numbers: unused.map((at) => at + 1).join(", ") })}
+          </Notice>
+        )}
         <Diagram
           flow={flow}
           selected={index}
           reached={reached}
+          unreachable={unused}
           hasError={(at) => findingsAt(errors, [String(at + 1)], true).length > 0}
           onSelect={select}
           onAdd={(exit) => (adding.value = exit)}

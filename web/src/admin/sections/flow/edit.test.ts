@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { closedWhenSolved, insert, remove, rename, skippable, withAnswers } from "./edit.ts";
-import { exitOf, exitsOf, nameOf, type Step } from "./steps.ts";
+import { exitOf, exitsOf, nameOf, type Step, unreachable } from "./steps.ts";
 
 const QUESTION = { step: "topic", ask: "Why?", choices: ["A", "B"] };
 const QUEUE = { step: "agents", queue: "support" };
@@ -35,9 +35,12 @@ test("a step on one side of a condition is bypassed by the other", () => {
 });
 
 test("a skipped step at the end of a branch does not lead into the next branch", () => {
-  const steps = skippable([{ step: "a", say: "Hi", if: "x", next: "agents" }, { step: "b", say: "Hi" }, QUEUE], 0);
-  expect(path(steps, "skipped")).toBe("a pass agents");
-  expect(add(steps, 1, undefined, "more")[1]).toEqual({ step: "pass", next: "more" });
+  const steps = skippable(
+    [{ ...QUESTION, on: { A: "a", B: "b" } }, { step: "a", say: "Hi", if: "x", next: "agents" }, { step: "b", say: "Hi" }, QUEUE],
+    1,
+  );
+  expect(path(steps, "skipped")).toBe("topic a pass agents");
+  expect(add(steps, 2, undefined, "more")[2]).toEqual({ step: "pass", next: "more" });
 });
 
 test("jumps follow a renamed step and a reworded answer", () => {
@@ -62,4 +65,22 @@ test("a new bot ends a solved chat, and leaves the other paths as they were", ()
     "bot agents",
     "b agents",
   ]);
+});
+
+const TEAMS: Step[] = [
+  { step: "france", queue: "france", next: "sorry" },
+  { step: "germany", queue: "germany" },
+  { step: "sorry", close: "Sorry" },
+];
+
+test("a step is unreachable unless a path, a transfer, a wake or the close leads to it", () => {
+  expect(unreachable(TEAMS)).toEqual([1]);
+  expect(unreachable(TEAMS, ["germany"])).toEqual([]);
+  expect(unreachable(TEAMS.with(1, { ...TEAMS[1], title: "Germany" }))).toEqual([]);
+  expect(unreachable([...TEAMS, { step: "late", say: "Hi" }, { step: "closed", say: "Bye" }])).toEqual([1, 3]);
+});
+
+test("a new condition leads to the step below if nothing else does", () => {
+  const steps = skippable(TEAMS.with(0, { ...TEAMS[0], if: "speaks('fr')" }), 0);
+  expect([path(steps, "next"), path(steps, "skipped")]).toEqual(["france sorry", "france germany sorry"]);
 });

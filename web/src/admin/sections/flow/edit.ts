@@ -15,6 +15,7 @@ import {
   indexOf,
   nameOf,
   type Step,
+  unreachable,
 } from "./steps.ts";
 
 /** Gives a new step a name that the flow does not have yet. */
@@ -94,11 +95,15 @@ export function withAnswers(step: Step, answers: { text: string; target?: Value 
   return { ...withKey(branched, "expect", undefined), choices: filled.map(({ text }) => text.trim()) };
 }
 
-/** Keeps a step's path when its new condition skips it: its jump becomes a step of its own. */
+/**
+ * Keeps a step's path when its new condition skips it: its jump becomes a step of its own. If nothing else
+ * leads to the step below, that one is the alternative instead.
+ */
 export function skippable(steps: Step[], index: number): Step[] {
   const { next, ...step } = steps[index] ?? {};
   if (next === undefined || !("if" in step) || actionOf(step) === "pass") return steps;
-  return steps.toSpliced(index, 1, step, named(steps, { next }));
+  const split = steps.toSpliced(index, 1, step, named(steps, { next }));
+  return unreachable(split).includes(index + 2) ? steps : split;
 }
 
 /** Lets both sides of a newly inserted condition lead to where its path led before. */

@@ -75,6 +75,19 @@ export function exitsOf(steps: Step[], from: number): Exit[] {
   return [...[...results].map((result) => exitOf(steps, from, result)), ...next, ...skipped];
 }
 
+/** The steps to which no path leads. Transfers, the close of the chat and `entries` also start a path. */
+export function unreachable(steps: Step[], entries: string[] = []): number[] {
+  const isEntry = (step: Step, index: number) => index === 0 || "title" in step || [CLOSED, ...entries].includes(nameOf(step));
+  const reached = new Set(steps.flatMap((step, index) => (isEntry(step, index) ? [index] : [])));
+  for (const from of reached) {
+    const step = steps[from];
+    if (!step) continue;
+    for (const { to } of exitsOf(steps, from)) reached.add(to);
+    if ("within" in step && actionOf(step) === "ask") reached.add(exitOf(steps, from, "timeout").to);
+  }
+  return [...steps.keys()].filter((index) => !reached.has(index));
+}
+
 /** The steps that a step may jump to. After the chat, a flow can only jump forward. */
 export function targetsOf(steps: Step[], from: number): number[] {
   const closed = indexOf(steps, CLOSED);

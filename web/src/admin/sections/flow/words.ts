@@ -1,6 +1,6 @@
 /** Steps, conditions and placeholders in the user's language. */
 
-import { language } from "../../../i18n/index.ts";
+import { CUSTOMER_LANGUAGES, language, languageName } from "../../../i18n/index.ts";
 import { type Catalog, titleIn } from "../../model/catalog.ts";
 import { asList, asTable, isTable, type Value } from "../../model/values.ts";
 import { choiceLabel, valueText } from "../../model/words.ts";
@@ -69,6 +69,7 @@ export function conditions({ steps, catalog }: Flow): Map<string, string> {
     const answers = steps.filter(({ save }) => save === key).flatMap(answersOf);
     for (const answer of answers) all.set(`${variable(key)} == ${JSON.stringify(answer)}`, t("if.equals", { name, answer }));
   }
+  for (const code of CUSTOMER_LANGUAGES) all.set(`speaks('${code}')`, t("if.language", { name: languageName(code) }));
   return all;
 }
 

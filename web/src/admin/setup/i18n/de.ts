@@ -14,10 +14,10 @@ export default {
   "company.away": "Wenn geschlossen oder niemand verfügbar ist, können Kunden eine Nachricht hinterlassen.",
   "company.queue": "Support",
   "company.change": "Namen oder Öffnungszeiten von {name} ändern",
-  team: "Team",
+  team: "Personen",
   "team.title": "Wer beantwortet Chats?",
   "team.about":
-    "Laden Sie Ihr Team jetzt ein, oder beginnen Sie allein. Kunden sehen diese Namen; wählen Sie einen, um ihn zu ändern.",
+    "Laden Sie Ihre Kollegen jetzt ein, oder beginnen Sie allein. Kunden sehen diese Namen; wählen Sie einen, um ihn zu ändern.",
   "team.import": "Tabelle importieren",
   widget: "Widget",
   "widget.title": "Gestalten Sie Ihr Widget",

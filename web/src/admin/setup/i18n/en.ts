@@ -14,7 +14,7 @@ export default {
   "company.away": "When you are closed or nobody is available, customers can leave a message.",
   "company.queue": "Support",
   "company.change": "Change the name or the hours of {name}",
-  team: "Team",
+  team: "People",
   "team.title": "Who answers chats?",
   "team.about":
     "Invite your colleagues now, or start alone and add them later. Customers see these names; select one to change it.",

@@ -2,10 +2,8 @@ import type { ChannelTexts } from "../i18n.ts";
 
 export default {
   add: "Kanal hinzufügen",
-  service: "Messaging",
-  "service.new": "Der neue Service „{name}“",
-  "service.about":
-    "Anders als ein Website-Chat hält er Gespräche tagelang offen. Wählen Sie Ihren Ablauf, um auch hier zu fragen und zu verteilen; sonst landen alle Kunden in dieser Warteschlange.",
+  "service.about": "Der Service ist die Marke, die antwortet, mit ihren Zeiten, ihrem Team und ihren Artikeln.",
+  "service.async": "Gespräche von „{name}“ bleiben dann offen, während der Kunde fort ist, auch im Website-Chat.",
   "service.belongs": "Diese Einstellungen gehören zum Service „{name}“ und gelten auch für dessen Website-Chat.",
   "service.shared": "Diese Kanäle teilen sie: {channels}.",
   "service.open": "Alle Einstellungen des Service",

@@ -1,9 +1,7 @@
 export default {
   add: "Add a channel",
-  service: "Messaging",
-  "service.new": "The new service “{name}”",
-  "service.about":
-    "Unlike a website chat, it keeps conversations open for days. Choose your flow to ask and route here too; otherwise only the agents of this queue get these customers.",
+  "service.about": "The service is the brand that answers, with its hours, team and articles.",
+  "service.async": "Conversations of “{name}” will then stay open while the customer is away, also in its website chat.",
   "service.belongs": "These settings belong to the service “{name}”, and also apply to its website chat.",
   "service.shared": "These channels share them: {channels}.",
   "service.open": "All settings of the service",
