@@ -65,7 +65,7 @@ const codeSplitting = {
   groups: [
     {
       name: "shared",
-      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|macros|parts\/(Choose|suggestions|Tags|FormDialog|Dialog))/,
+      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|macros|parts\/(Choose|suggestions|Tags|tint|FormDialog|Dialog))/,
       minShareCount: 2,
     },
     { name: "macros", test: /src\/staff\/macros\//, minShareCount: 2 },

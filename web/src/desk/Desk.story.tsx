@@ -4,7 +4,7 @@ import type { Event } from "../api/index.ts";
 import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
 import { clock, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
-import { Bulk } from "./inbox/actions.ts";
+import { Bulk } from "./inbox/bulk.ts";
 import { Line } from "./list/Line.tsx";
 import { Offer } from "./list/Offer.tsx";
 import { People } from "./side/People.tsx";

@@ -15,7 +15,8 @@ import { transferTargets } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
-import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, take } from "./actions.ts";
+import { addTag, assign, close, markSpam, onCurrent, take, undo } from "./actions.ts";
+import type { Action, Bulk } from "./bulk.ts";
 import { isFiltered } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 import { isRunnable, ReplyDialog, type RunDialogProps, SnoozeDialog } from "./RunDialogs.tsx";
@@ -250,7 +251,7 @@ function Results({ bulk, onStop, onChange }: { bulk: Bulk; onStop: () => void; o
             : t("results.done", { done: done.length, total })}
         </b>
         {results.some(({ isUndoable }) => isUndoable) ? (
-          <Button small onClick={() => bulk.undo().then(onChange)}>
+          <Button small onClick={() => bulk.undo(undo).then(onChange)}>
             {t("undo")}
           </Button>
         ) : (

@@ -19,7 +19,7 @@ import { tDesk } from "../i18n.ts";
 import { duePresets, localInputValue, MAX_AHEAD_MS } from "../parking/presets.ts";
 import { FileName } from "../responses/Attached.tsx";
 import { withChoices } from "../responses/choices.ts";
-import { failureText } from "./actions.ts";
+import { failureText } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
 import { languageOf, type Plan, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
 

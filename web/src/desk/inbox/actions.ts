@@ -1,23 +1,13 @@
 /** Bulk actions. Each conversation gets its own ordinary request, so the server checks and decides each one. */
 
-import { signal } from "@preact/signals";
-import type { InboxEntry, ProblemDetails } from "../../api/index.ts";
+import type { InboxEntry } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, tagTitle } from "../../staff/choices.ts";
 import { callStaff, me, retryStaff } from "../../staff/index.ts";
-import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, uid } from "../../transport/index.ts";
 import type { Invitee } from "../collaboration/invitees.ts";
+import { type Action, Skipped } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
-
-/** Resolves to the text of its result. */
-export type Action = (entry: InboxEntry, selectedAt: number) => Promise<string | Undoable>;
-
-/** The result of a completion that can still be undone. */
-interface Undoable {
-  text: string;
-}
 
 /** The events that are searched for a message since the selection. */
 const RECENT_EVENTS = 50;
@@ -37,9 +27,6 @@ export async function requireUnchanged({ session, status, agent, readable }: Inb
   if (isTaken) throw new Skipped(t("failed.taken", { name: isolate(agentName(current.agent ?? "")) }));
   if (status === "parked" && (current.status === "waiting" || current.status === "open")) throw new Skipped(t("failed.woken"));
 }
-
-/** The page has left a conversation out. The message is the reason. */
-export class Skipped extends Error {}
 
 /** Resolves to false for a live chat, which cannot be parked. */
 async function moveToWorkbin(entry: InboxEntry, agent: string, keepMs: number): Promise<boolean> {
@@ -112,7 +99,7 @@ export const markSpam: Action = async (entry, selectedAt) => {
 };
 
 /** After the close, the thread's next conversation takes its place, with the same assignee or queue. */
-const undo: Action = async (entry) => {
+export const undo: Action = async (entry) => {
   try {
     await retryStaff("POST /v1/sessions/{session}/pull", request(entry, {}));
   } catch (problem) {
@@ -139,118 +126,4 @@ async function parkingOf(entry: InboxEntry) {
   const { seq: after } = await stateOf(entry);
   const { parked } = await callStaff("GET /v1/records/{session}", { path: { session: entry.session } });
   return parked && Date.parse(parked.due) > clock.now() ? { after, due: parked.due, on_due: parked.on_due } : null;
-}
-
-export function explain(problem: ProblemDetails): string {
-  const { code } = problem;
-  if (code === "unread_messages") return t("failed.unread");
-  if (code === "not_assigned" || code === "not_in_session") return t("failed.notYours");
-  if (code === "session_closed" || code === "session_stopped") return t("failed.ended");
-  return code === "no_target" ? t("failed.target") : staffErrorText(problem);
-}
-
-export const failureText = (problem: unknown): string =>
-  problem instanceof Skipped ? problem.message : problemText(problem, explain);
-
-interface Result {
-  entry: InboxEntry;
-  isDone: boolean;
-  text: string;
-  isUndoable?: boolean;
-}
-
-/** An undo races the close of each conversation. */
-const UNDONE_AT_ONCE = 4;
-
-/** The selection, and the results of the last action on it. */
-export class Bulk {
-  readonly selected = signal<readonly string[]>([]);
-  readonly results = signal<readonly Result[]>([]);
-  /** The number of conversations of the last action. */
-  readonly total = signal(0);
-
-  /** The rows that were selected before a reload. The list may no longer have them. */
-  restored: readonly InboxEntry[] = [];
-
-  private running: Promise<unknown> = Promise.resolve();
-  /** When the selection began, or the last action on it did. */
-  private selectedAt = 0;
-  /** The `seq` of each row when it was selected. A list may reload meanwhile, and nobody reads such a row again. */
-  private readonly seen = new Map<string, number>();
-  private readonly rows: () => readonly InboxEntry[];
-
-  constructor(rows: () => readonly InboxEntry[]) {
-    this.rows = rows;
-  }
-
-  get isRunning(): boolean {
-    return this.results.value.length < this.total.value;
-  }
-
-  clear(): void {
-    this.restored = [];
-    this.selected.value = [];
-    if (!this.isRunning) this.total.value = 0;
-  }
-
-  select(sessions: string[], isOn: boolean): void {
-    const [changed, before] = [new Set(sessions), new Set(this.selected.value)];
-    if (before.size === 0) {
-      this.selectedAt = clock.now();
-      this.seen.clear();
-    }
-    for (const { session, seq } of this.rows()) if (changed.has(session) && !before.has(session)) this.seen.set(session, seq);
-    const others = this.selected.value.filter((session) => !changed.has(session));
-    this.selected.value = isOn ? [...others, ...sessions] : others;
-  }
-
-  restore(entries: readonly InboxEntry[]): void {
-    this.restored = entries;
-    this.selected.value = entries.map(({ session }) => session);
-  }
-
-  asSelected(entry: InboxEntry): InboxEntry {
-    return { ...entry, seq: this.seen.get(entry.session) ?? entry.seq };
-  }
-
-  /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
-  run(entries: readonly InboxEntry[], action: Action, atOnce = 1): Promise<unknown> {
-    this.results.value = [];
-    this.total.value = entries.length;
-    const remaining = entries.map((entry) => this.asSelected(entry)).values();
-    const { selectedAt } = this;
-    // The results name each skipped row, so a second try goes by what the list shows then.
-    this.seen.clear();
-    this.selectedAt = clock.now();
-    this.running = Promise.all(
-      Array.from({ length: atOnce }, () => this.runEach(remaining, (entry) => action(entry, selectedAt))),
-    );
-    return this.running;
-  }
-
-  /** Ends the action after its current conversation. The others stay selected. */
-  stop(): void {
-    this.total.value = Math.min(this.total.value, this.results.value.length + 1);
-  }
-
-  /** Stops the action, and takes it back. The latest come first, because they have not closed yet. */
-  async undo(): Promise<void> {
-    this.stop();
-    await this.running;
-    const entries = this.results.value.filter(({ isUndoable }) => isUndoable).map(({ entry }) => entry);
-    if (entries.length > 0) await this.run(entries.reverse(), undo, UNDONE_AT_ONCE);
-  }
-
-  private async runEach(entries: Iterable<InboxEntry>, action: (entry: InboxEntry) => ReturnType<Action>): Promise<void> {
-    for (const entry of entries) {
-      if (!this.isRunning) return;
-      const result = await action(entry).then(
-        (done): Result =>
-          typeof done === "string" ? { entry, isDone: true, text: done } : { entry, isDone: true, ...done, isUndoable: true },
-        (problem): Result => ({ entry, isDone: false, text: failureText(problem) }),
-      );
-      this.results.value = [...this.results.value, result];
-      if (result.isDone) this.select([entry.session], false);
-    }
-  }
 }

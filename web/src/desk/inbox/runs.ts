@@ -13,7 +13,8 @@ import { Problem, request, uid, withRetry } from "../../transport/index.ts";
 import { withChoices } from "../responses/choices.ts";
 import { fieldsOf } from "../responses/steps.ts";
 import type { Desk } from "../state/desk.ts";
-import { failureText, requireUnchanged, Skipped } from "./actions.ts";
+import { requireUnchanged } from "./actions.ts";
+import { failureText, Skipped } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
 
 export const RUN_ENTRIES_MAX = 200;

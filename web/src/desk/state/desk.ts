@@ -10,7 +10,7 @@ import { onErased } from "../../staff/erasures.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
-import { Bulk } from "../inbox/actions.ts";
+import { Bulk } from "../inbox/bulk.ts";
 import { catchUp, followShownParts, showBoard } from "./board.ts";
 import { Conversation, type Source } from "./conversation.ts";
 import { isActive } from "./facts.ts";

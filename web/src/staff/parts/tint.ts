@@ -1,6 +1,8 @@
 /** The colors of tags and avatars. A name has the same color on every page. */
 
-/** `frame.css` has a class for each. */
+import "./tint.css";
+
+/** `tint.css` has a class for each. */
 const TINTS = 6;
 
 export const tint = (name: string): string =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { InboxEntry } from "../../api/index.ts";
-import { Bulk } from "./actions.ts";
+import { Bulk } from "./bulk.ts";
 
 test("a bulk action goes by the row as it was selected, and a second try by the row as it is shown", async () => {
   let rows = [{ session: "cora", seq: 5 } as InboxEntry];
