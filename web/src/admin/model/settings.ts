@@ -1,5 +1,6 @@
 /** Lists the schema's settings, and finds those that a text of the server mentions. Pure. */
 
+import { reworded } from "../../i18n/server/vocabulary.ts";
 import { choicesOf, entryOf, type Schema, schemaAt } from "./schema.ts";
 import type { Path } from "./values.ts";
 
@@ -43,20 +44,8 @@ const REWRITES: [RegExp, string][] = [
   [/Without this table/g, "Without these settings"],
 ];
 
-/** The pages' words for those of the file. "Queue" remains for the line in which chats wait. */
-const VOCABULARY: [RegExp, string][] = [
-  [/\b(?<!\b(?:in|entering) the )queue(s?)\b(?! is full| announcements| position| the customer| has reached)/g, "team$1"],
-  [/\b(?:A group )?workbin/g, "folder"],
-  [/\bdisposition/g, "outcome"],
-  [/\bpark(?:e(d)|(s))?\b/g, "snooze$1$2"],
-  [/\bteam inbox/g, "inbox"],
-  [/the whole team's/g, "everybody's"],
-];
-
-const reworded = (text: string): string => VOCABULARY.reduce((result, [from, to]) => result.replace(from, to), text);
-
 /** After these words, backticks enclose a name that the admin chose. */
-const BEFORE_NAME = /\b(service|queue|step|flow|agent|template|channel|such as|, not) $/;
+const BEFORE_NAME = /\b(service|queue|team|step|flow|agent|template|channel|such as|, not) $/;
 
 export type Part = string | { code: string } | { choice: string } | Setting;
 

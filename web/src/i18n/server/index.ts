@@ -3,6 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import { language } from "../translate.ts";
 import { translatorOf } from "./patterns.ts";
+import { reworded } from "./vocabulary.ts";
 
 const german = signal((message: string) => message);
 export const isGerman = (): boolean => language.value.toLowerCase().startsWith("de");
@@ -15,8 +16,8 @@ effect(() => {
   );
 });
 
-/** A message without a translation is returned unchanged. */
-export const serverText = (message: string): string => (isGerman() ? german.value(message) : message);
+/** A message without a translation stays in English. */
+export const serverText = (message: string): string => (isGerman() ? german.value(message) : reworded(message));
 
 /** The language of `serverText(message)`. */
 export const serverLanguage = (message: string): string => (serverText(message) === message ? "en" : language.value);
