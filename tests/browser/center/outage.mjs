@@ -44,11 +44,13 @@ ${account("sue", "Sue", "supervisor")}`;
 
 const RESPONSES = `
 [response.outage]
+units = ["shop"]
 text.en = "Sorry, {{ first_name }}. The shop is down."
 text.de = "Entschuldigung, {{ first_name }}. Der Shop ist gestört."
 text.fr = "Pardon, {{ first_name }}. La boutique est en panne."
 add_tags = ["outage"]
 [response.all_clear]
+units = ["shop"]
 text.en = "The shop works again."
 text.de = "Der Shop läuft wieder."
 then = "complete"`;
@@ -83,8 +85,8 @@ async function outage(startNode, customers) {
   const api = await Staff.signIn(node, "sue");
   await api.call("PUT", "responses", RESPONSES, { "If-Match": "0" });
   const identifiers = [{ kind: "email", value: "vera@customer.example" }];
-  const { contact } = await api.call("POST", "contacts", { identifiers, attributes: { name: "Vera" } });
-  await api.call("PATCH", `contacts/${contact}`, { add_tags: ["vip"] });
+  const { contact_id, version } = await api.call("POST", "contacts", { identifiers, attributes: { name: "Vera" } });
+  await api.call("PATCH", `contacts/${contact_id}`, { add_tags: ["vip"] }, { "If-Match": String(version) });
   const write = ({ name, address, subject, question, cc = "" }, parent = "") => {
     const body = new URLSearchParams({ from: `${name} <${address}>`, subject, text: question, cc, parent });
     return fetch(/read their email at (\S+)/.exec(tables)[1], { method: "POST", body, redirect: "manual" });
