@@ -191,14 +191,19 @@ pub(super) fn histograms(registry: &Registry, metric: Metric) -> HistogramVec {
 impl Edge {
     pub(super) fn register(registry: &Registry) -> Self {
         let sends = histograms(registry, table::SEND_SECONDS);
-        for outcome in ["ok", "refused", "unknown", "failed"] {
+        for outcome in ["ok", "refused", "busy", "unknown", "failed"] {
             sends.with_label_values(&[outcome, ""]);
+        }
+        let shed = counters(registry, table::SHED);
+        // `increase` misses the first burst of a series that did not exist before.
+        for reason in ["overload_new", "overload_running", "store", "shard_queue", "session_queue"] {
+            shed.with_label_values(&[reason]);
         }
         Self {
             requests: counters(registry, table::REQUESTS),
             seconds: histograms(registry, table::REQUEST_SECONDS),
             sends,
-            shed: counters(registry, table::SHED),
+            shed,
             sockets: gauges(registry, table::SOCKETS),
         }
     }

@@ -101,7 +101,7 @@ type Copier = Box<dyn Fn() + Send>;
 static COPIERS: Mutex<Vec<Copier>> = Mutex::new(Vec::new());
 
 /// Counts one request and records its latency. `surface` names the API, and `outcome` is `ok`, `refused`,
-/// `unknown` or `failed`.
+/// `busy`, `unknown` or `failed`.
 pub fn edge(surface: &'static str, outcome: &'static str, seconds: f64) {
     ALL.edge.requests.with_label_values(&[surface, outcome]).inc();
     ALL.edge.seconds.with_label_values(&[surface]).observe(seconds);

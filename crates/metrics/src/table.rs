@@ -51,8 +51,8 @@ macro_rules! metrics {
 
 metrics! {
     REQUESTS = Counter "holdfast_requests_total" ["surface", "outcome"] "requests"
-        "Completed requests, by surface and outcome: `ok`, `refused`, `unknown` (retry with the same id), \
-         `failed`.";
+        "Completed requests, by surface and outcome: `ok`, `refused`, `busy` (overload), `unknown` (retry \
+         with the same id), `failed`.";
     REQUEST_SECONDS = Histogram "holdfast_request_seconds" ["surface"] "seconds"
         "Request latency, excluding long polls and streams.";
     SHED = Counter "holdfast_shed_total" ["reason"] "requests"
@@ -70,8 +70,8 @@ metrics! {
     SENDS_ACKNOWLEDGED = Counter "holdfast_sends_acknowledged_total" [] "changes"
         "Changes that were stored durably, published and acknowledged to their sender.";
     SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome", "drill"] "seconds"
-        "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `unknown` (also if \
-         the client disconnected), `failed`. Only drills set `drill`.";
+        "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `busy`, `unknown` \
+         (also if the client disconnected), `failed`. Only drills set `drill`.";
     DRILL_END = Gauge "holdfast_drill_end_timestamp_seconds" [] "unix time"
         "Time at which the last drill ended. While a drill runs, the time is in the future.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"

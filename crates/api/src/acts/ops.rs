@@ -25,7 +25,7 @@ pub async fn write(
     let request = ActRequest { by: principal.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&state.runtime).with_id(&id);
     let result = state.sessions().perform(principal, session, request).await.map_err(Problem::from);
-    sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
+    sent.answered(result.as_ref().err());
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

@@ -105,7 +105,7 @@ impl Passwords {
 
     async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
         let Ok(_admitted) = self.admitted.try_acquire() else {
-            return Err(Problem::retry_after(Code::Busy, 2_000));
+            return Err(crate::http::meter::busy("sign_ins", 2_000));
         };
         let _running = self.running.acquire().await.map_err(|_| Problem::from(Code::Closing))?;
         blocking(work).await.ok_or_else(|| Code::Internal.into())

@@ -137,8 +137,8 @@ pub fn reserve(bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
 }
 
 fn acquire(budget: &'static Semaphore, bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
-    u32::try_from(bytes).ok().and_then(|bytes| budget.try_acquire_many(bytes).ok()).ok_or_else(|| {
-        meter::shed("bodies");
-        Problem::retry_after(Code::Busy, REPEAT_AFTER)
-    })
+    u32::try_from(bytes)
+        .ok()
+        .and_then(|bytes| budget.try_acquire_many(bytes).ok())
+        .ok_or_else(|| meter::busy("bodies", REPEAT_AFTER))
 }

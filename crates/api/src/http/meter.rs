@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::MessageId;
 use holdfast_runtime::Runtime;
 
@@ -28,7 +29,7 @@ impl Sent {
         Self {
             runtime: Arc::clone(runtime),
             began: runtime.monotonic(),
-            outcome: outcome(503),
+            outcome: outcome(503, None),
             is_canary: false,
         }
     }
@@ -39,9 +40,9 @@ impl Sent {
         self
     }
 
-    /// Records the response's HTTP status, or the equivalent status of a WebSocket response.
-    pub fn answered(mut self, status: u16) {
-        self.outcome = outcome(status);
+    /// Records the response: a success, or this problem.
+    pub fn answered(mut self, problem: Option<&Problem>) {
+        self.outcome = problem.map_or("ok", |it| outcome(it.code.spec().status, Some(it.code)));
     }
 }
 
@@ -64,6 +65,12 @@ pub fn shed(reason: &'static str) {
     holdfast_metrics::shed(reason);
 }
 
+/// Counts a request that exceeds a limit on concurrent work, and returns its error.
+pub fn busy(reason: &'static str, retry_ms: u64) -> Problem {
+    shed(reason);
+    Problem::retry_after(Code::Busy, retry_ms)
+}
+
 /// Adjusts the number of open sockets.
 pub fn sockets(surface: &'static str, delta: i64) {
     holdfast_metrics::sockets(surface, delta);
@@ -71,8 +78,9 @@ pub fn sockets(surface: &'static str, delta: i64) {
 
 /// The outcome label of a status. Statuses are grouped to keep the number of labels small.
 #[must_use]
-pub const fn outcome(status: u16) -> &'static str {
+pub const fn outcome(status: u16, code: Option<Code>) -> &'static str {
     match status {
+        _ if matches!(code, Some(Code::Busy)) => "busy",
         100..=399 => "ok",
         400..=499 => "refused",
         503 => "unknown",

@@ -91,12 +91,12 @@ impl Connection {
             return;
         };
         if let Some(agent) = &asked.follows {
-            asked.sent.answered(200);
+            asked.sent.answered(None);
             return self.joined_for(agent, asked.session, result.is_ok());
         }
         match result {
             Ok(receipt) => {
-                asked.sent.answered(200);
+                asked.sent.answered(None);
                 let ack = Written::new(&asked.id, self.named(asked.session), &receipt);
                 self.out.push(CustomerServerFrame::Ack { ack });
                 if asked.watch {
@@ -105,7 +105,7 @@ impl Connection {
             }
             Err(error) => {
                 let problem = Problem::from(error);
-                asked.sent.answered(problem.code.spec().status);
+                asked.sent.answered(Some(&problem));
                 self.reject(Some(&asked.id), Some(asked.session), &problem);
             }
         }

@@ -113,7 +113,8 @@ async fn observe(
     let seconds = state.runtime.monotonic().saturating_sub(began) as f64 / 1e9;
     // The client determines how long a stream lasts, so streams are excluded from the listener's latency
     // metric.
-    meter::request(if stream { "stream" } else { surface.name() }, meter::outcome(status), seconds);
+    let outcome = meter::outcome(status, response.extensions().get().copied());
+    meter::request(if stream { "stream" } else { surface.name() }, outcome, seconds);
     tracing::debug!(
         request_id = id.to_str().unwrap_or_default(),
         surface = surface.name(),

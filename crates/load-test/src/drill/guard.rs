@@ -8,7 +8,7 @@ use holdfast_base::limits::{DRILL_GUARD_LEAST, DRILL_GUARD_SECONDS};
 /// The metric that counts sends by outcome.
 const SENT: &str = "holdfast_send_seconds_count{";
 /// The outcomes that count as failures.
-const BAD: [&str; 2] = ["outcome=\"failed\"", "outcome=\"unknown\""];
+const BAD: [&str; 3] = ["outcome=\"busy\"", "outcome=\"failed\"", "outcome=\"unknown\""];
 
 /// The total number of sends, and the number that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

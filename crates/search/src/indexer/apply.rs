@@ -146,6 +146,7 @@ impl Applier {
         let mut updates = Vec::new();
         let mut bytes = 0;
         while jobs.peek().is_some() {
+            self.source.yield_to_chats().await;
             let group: Vec<Job> = jobs.by_ref().take(READS).collect();
             let results = join_all(group.iter().map(|job| self.read(job))).await;
             if results.iter().filter(|result| matches!(result, Err(SourceError::Unavailable(_)))).count()

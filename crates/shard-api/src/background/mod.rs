@@ -83,6 +83,11 @@ pub trait JournalSource: Send + Sync + 'static {
         StatusCell::default()
     }
 
+    /// Completes when a background job may take its next step. It waits while the node is short of capacity.
+    fn yield_to_chats(&self) -> BoxFuture<()> {
+        Box::pin(async {})
+    }
+
     /// Completes when no node serves a page of a list that it read before the call.
     fn forget_lists(&self) -> BoxFuture<()> {
         Box::pin(async {})
@@ -121,6 +126,7 @@ pub trait Lease: Send + Sync + 'static {
     fn stamp(&self) -> BoxFuture<i64>;
 
     /// Completes after a clean fence check that began after the call (rule 10), and never on an evicted node.
+    /// It first waits like [`JournalSource::yield_to_chats`].
     fn confirm(&self) -> BoxFuture<()>;
 }
 

@@ -41,6 +41,7 @@ impl Drop for Running {
 impl Directory {
     /// Waits while the directory or the store is busy.
     pub(super) async fn yield_to_requests(&self) {
+        self.services.overload.yield_to_chats().await;
         while self.in_flight.load(Ordering::Relaxed) >= BUSY || self.services.rows.admits().is_some() {
             self.services.runtime.sleep(PAUSE).await;
         }

@@ -143,6 +143,7 @@ impl Directory {
             Some(WriteRejection::Full) if is_erasure => self.outcome(&request).await,
             Some(WriteRejection::Full) => Err(RequestError::Full),
             Some(WriteRejection::Busy) => {
+                holdfast_metrics::shed("store");
                 Err(RequestError::Busy { retry_ms: holdfast_base::limits::REPEAT_AFTER })
             }
             Some(WriteRejection::Closing) => Err(RequestError::Closing),

@@ -4,6 +4,7 @@
 
 pub mod health;
 pub mod local;
+pub mod overload;
 pub mod page_reads;
 pub mod recovery;
 
@@ -43,6 +44,7 @@ use parking_lot::Mutex;
 
 use crate::services::health::Health;
 use crate::services::local::LocalShards;
+use crate::services::overload::Overload;
 use crate::services::recovery::RecoveryQueue;
 use crate::takeovers::TakeoverLog;
 
@@ -73,6 +75,8 @@ pub struct NodeServices {
     pub takeover_log: Arc<TakeoverLog>,
     /// This node's recent delays; empty on a single node.
     pub health: Arc<Mutex<Health>>,
+    /// Decides which work the node accepts.
+    pub overload: Overload,
     /// Throttles background reads after a takeover, so that client requests are served first.
     pub recovery: Arc<RecoveryQueue>,
     /// The client for external systems.

@@ -33,6 +33,7 @@ use crate::restore::Rebased;
 use crate::router::single_node::SingleNodeRouter;
 use crate::services::NodeServices;
 use crate::services::local::{LocalShards, NoRemoteShards, RemoteShards};
+use crate::services::overload::Overload;
 use crate::services::recovery::RecoveryQueue;
 use crate::start::gather::keep_overview;
 use crate::takeovers::TakeoverLog;
@@ -46,6 +47,8 @@ const INCARNATION: u64 = 1;
 pub struct Shards {
     /// Routes requests to the shards.
     pub router: Arc<dyn StaffRouter>,
+    #[cfg(test)]
+    pub(crate) overload: Overload,
     /// The number of shards.
     pub count: u16,
     /// The generation that this start took.
@@ -141,9 +144,10 @@ pub async fn start_reaching(
     }));
     runtime.spawn(Box::pin(keep_overview(services.clone(), None)));
     tracing::info!(generation = cluster.generation, shards, "starting shards");
-    let router = Arc::new(SingleNodeRouter::new(services));
     Ok(Shards {
-        router,
+        #[cfg(test)]
+        overload: services.overload.clone(),
+        router: Arc::new(SingleNodeRouter::new(services)),
         count: shards,
         generation: cluster.generation,
         workers,
@@ -181,6 +185,7 @@ pub async fn services(
     let overviews = Overviews::new(shards);
     let levels = Levels::single(runtime.clone());
     Ok(NodeServices {
+        overload: Overload::new(runtime.clone()),
         runtime,
         rows,
         local_shards,

@@ -11,6 +11,7 @@ mod late;
 mod level;
 mod list;
 mod live_changes;
+mod overload;
 mod pending;
 pub(crate) mod poison;
 mod polling;

@@ -197,7 +197,11 @@ impl Worker {
     fn write(&mut self, journal: &OpenJournal, ticket: u64, batch: &Batch) {
         let key = journal.key();
         let write = self.services.rows.write(batch.clone());
-        self.wait(async move { Completion::Written(key, ticket, write.await) });
+        let operation = self.services.overload.begin();
+        self.wait(async move {
+            let _operation = operation;
+            Completion::Written(key, ticket, write.await)
+        });
     }
 
     pub(super) fn on_written(

@@ -103,6 +103,7 @@ impl Lease for EpochLease {
     }
 
     fn confirm(&self) -> BoxFuture<()> {
-        self.services.fence_checks.confirm()
+        let checks = self.services.fence_checks.clone();
+        Box::pin(self.services.overload.yield_to_chats().then(move |()| checks.confirm()))
     }
 }

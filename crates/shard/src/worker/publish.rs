@@ -309,7 +309,7 @@ impl Worker {
 
     /// Handles held inputs, oldest first, while the journal accepts them.
     pub(super) fn release_held(&mut self, journal: &mut OpenJournal) {
-        while Self::is_claimed(journal) && Self::accepts_changes(journal) && !journal.stage.is_leaving() {
+        while Self::is_claimed(journal) && self.has_turn(journal) && !journal.stage.is_leaving() {
             let Some(input) = journal.held.pop_front() else { return };
             let waiting = journal.held.len();
             self.handle(journal, input);

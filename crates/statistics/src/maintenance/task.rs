@@ -216,6 +216,7 @@ impl Task {
 
     /// One pass over the feed. Returns whether more changes are ready.
     async fn follow_feed(&mut self) -> Result<bool, SourceError> {
+        self.source.yield_to_chats().await;
         let batch = self.reader.read(&*self.rows, self.runtime.now(), CHANGES_PER_PASS).await?;
         let targets = batch.changes.into_iter().filter_map(Target::changed).collect();
         let (updates, failed) = self.derive(targets).await;

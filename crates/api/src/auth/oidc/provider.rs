@@ -108,7 +108,7 @@ impl Providers {
     ) -> Result<Identity, Problem> {
         let provider = self.provider(way);
         let Ok(_permit) = provider.exchanges.try_acquire() else {
-            return Err(Problem::retry_after(Code::Busy, 2_000));
+            return Err(crate::http::meter::busy("sign_ins", 2_000));
         };
         let metadata = self.metadata(way, runtime, CACHE_FOR).await?;
         let tokens = self.tokens(way, &metadata.discovery, back).await;

@@ -18,6 +18,7 @@ use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::upload::{count, drain_body, plain_name, receive, uploaded};
 use super::{Admission, NewFile, store, text_for_staff};
+use crate::http::meter;
 use crate::http::multipart::{FilePart, Parser};
 use crate::policy::ApiState;
 
@@ -193,7 +194,7 @@ impl Attached {
         let file = NewFile { principal, session, id, after: None, name, audience: Audience::All, length };
         let files = store(&self.state)?;
         let slot = files.slots.acquire(session, true);
-        let _slot = slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?;
+        let _slot = slot.ok_or_else(|| meter::busy("uploads", limits::REPEAT_AFTER))?;
         let mut upload = files.begin(session).await?;
         let mut body = body.into_data_stream();
         let result = receive(&self.state, (files, &mut upload), (&file, &self.admission), &mut body).await;

@@ -27,6 +27,7 @@ use holdfast_shard_api::{Principal, Receipt, RequestError};
 use super::masking::MaskingBuffer;
 use super::{Admission, contents, store};
 use crate::http::Params;
+use crate::http::meter;
 use crate::policy::ApiState;
 
 /// A request to upload a file.
@@ -191,7 +192,7 @@ async fn admit(
     let admission = Admission { repeats, ..Admission::new(state, &summary) };
     admission.admit(file, file.length.unwrap_or(at_least))?;
     let slot = files.slots.acquire(file.session, !matches!(file.principal.by, Actor::Party(_)));
-    Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
+    Ok((admission, slot.ok_or_else(|| meter::busy("uploads", limits::REPEAT_AFTER))?))
 }
 
 /// Rejects a file name that has a `..` component. Keeps only the last component of an absolute path, because

@@ -279,7 +279,7 @@ async fn write(
 ) -> Result<Receipt, Problem> {
     let sent = Sent::begin(&state.runtime);
     let answer = write_once(state, chat, act, position, key).await;
-    sent.answered(answer.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
+    sent.answered(answer.as_ref().err());
     answer
 }
 

@@ -84,7 +84,11 @@ impl Post<'_> {
     async fn store_thread(&self, thread: Thread) -> Result<(), Problem> {
         for event in thread.events {
             let is_unsend = matches!(event.kind, holdfast_channel_adapters::InboundKind::Delete { .. });
-            let session = self.channels.receive(&thread.account, event).await.map_err(|_| Code::Unknown)?;
+            let received = self.channels.receive(&thread.account, event).await;
+            let session = received.map_err(|error| match Problem::from(error) {
+                busy if busy.code == Code::Busy => busy,
+                _ => Code::Unknown.into(),
+            })?;
             if let Some(session) = session.filter(|_| is_unsend) {
                 Box::pin(remove_unsent_copies(self.state, session)).await.map_err(|_| Code::Unknown)?;
             }

@@ -20,6 +20,7 @@ use super::batch::Post;
 use crate::http::buffer::Reader;
 use crate::http::forward::without_own;
 use crate::http::json_limits::JsonLimits;
+use crate::http::meter;
 use crate::policy::ApiState;
 use crate::policy::files::relay;
 
@@ -109,7 +110,7 @@ impl Slot {
         let mut posts = POSTS.lock();
         let count = posts.entry(channel.to_owned()).or_default();
         if *count >= POSTS_MAX {
-            return Err(Problem::retry_after(Code::Busy, REPEAT_AFTER));
+            return Err(meter::busy("webhooks", REPEAT_AFTER));
         }
         *count += 1;
         Ok(Self(channel.to_owned()))

@@ -137,6 +137,7 @@ impl<'a> Reader<'a> {
             self.tries = Tries::load(self.channels, self.name).await;
         }
         'emails: for batch in self.begin_poll(validity, uids).chunks(BATCH) {
+            self.channels.router.journals().yield_to_chats().await;
             let listing = if self.lists_singly { Ok(Vec::new()) } else { imap.list(batch).await };
             self.lists_singly |= listing.is_err();
             let listing = listing?;

@@ -131,6 +131,10 @@ impl JournalSource for NodeSource {
         self.services.status.clone()
     }
 
+    fn yield_to_chats(&self) -> BoxFuture<()> {
+        self.services.overload.yield_to_chats()
+    }
+
     fn forget_lists(&self) -> BoxFuture<()> {
         let services = self.services.clone();
         Box::pin(async move {

@@ -8,7 +8,9 @@ use futures_util::future::Either;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_config_store::former::Wanted;
+use holdfast_domain::session::input::Act;
 use holdfast_history::reading::{self, HeldBefore, Opened};
+use holdfast_shard_api::messages::ToSession;
 use holdfast_store::journal::adopt::{Read, Verdict, adopt};
 use holdfast_store::journal::claim;
 use holdfast_store::journal::window::{Part, Window};
@@ -17,11 +19,25 @@ pub(super) use list::Relisting;
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
 use super::{Completion, Key, Worker, shed};
+use crate::services::overload::Demand;
 use crate::services::recovery::RecoveryPermit;
+
+/// Whether the input starts a conversation, or is a channel's event, which is delivered again. The retry of a
+/// creation that is in memory gets its original result.
+fn can_come_later(input: &PendingInput, is_open: bool) -> bool {
+    let PendingInput::Session(ToSession::Act(_, request, _)) = input else { return false };
+    matches!(request.act, Act::ReceiveChannelEvent(_)) || (!is_open && request.act.session_init().is_some())
+}
 
 impl Worker {
     /// Passes an input to its journal, and loads the journal first if necessary.
     pub(super) fn deliver(&mut self, journals: &mut Journals, key: Key, input: PendingInput) {
+        // Before the journal is read, so that a rejection costs the store nothing.
+        if can_come_later(&input, matches!(journals.get(&key), Some(JournalState::Open(_))))
+            && let Err(error) = self.services.overload.admit(Demand::New)
+        {
+            return input.reject(error);
+        }
         // When an owner fails, all followers of its sessions arrive here at once. Their journals wait for a
         // permit, so that senders are not delayed by them.
         let is_urgent = if self.is_recovering() { !input.is_of_reconnect() } else { !input.only_follows() };
@@ -71,7 +87,10 @@ impl Worker {
         holdfast_metrics::shard().opened_total.inc();
         let rows = self.services.rows.clone();
         let recovery = self.services.recovery.clone();
+        // Reads with a permit are paced, and nobody waits for them.
+        let operation = permit.is_none().then(|| self.services.overload.begin());
         self.wait(async move {
+            let _operation = operation;
             let reading = match archived {
                 Some(id) => Either::Left(reading::record_or_journal(&*rows, id)),
                 None => Either::Right(read(&*rows, &key, listed.clone())),

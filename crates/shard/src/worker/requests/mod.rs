@@ -33,7 +33,11 @@ use super::effects::shift_deadline;
 use super::journal::{AfterPublish, Item, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::CallerAhead;
 use super::{BUSY, Worker, shed};
+use crate::services::overload::Demand;
 use crate::worker::effects::routing::SessionQueues;
+
+/// On a crowded node, a journal with this many unpublished events gets no more.
+const FAIR_SHARE: u64 = 2;
 
 /// A request with its sender and reply channel.
 type Request = (Principal, ActRequest, Reply);
@@ -102,7 +106,7 @@ impl Worker {
                 // sender that is ahead of the adopted events must wait.
                 PendingInput::Session(ToSession::Act(_, request, _)) => {
                     request.after.is_some_and(|after| after > journal.window.last())
-                        || !Self::accepts_changes(journal)
+                        || !self.has_turn(journal)
                         || journal.held.iter().any(PendingInput::is_change)
                 }
                 PendingInput::Session(_) | PendingInput::Agent(_) => true,
@@ -110,7 +114,14 @@ impl Worker {
         }
         input.is_change()
             && !journal.gauge.is_quarantined()
-            && (!Self::accepts_changes(journal) || !journal.held.is_empty())
+            && (!self.has_turn(journal) || !journal.held.is_empty())
+    }
+
+    /// Whether a client's change may be decided now. A client that floods its conversation waits for its own
+    /// writes, instead of filling the queue that all conversations share.
+    pub(super) fn has_turn(&self, journal: &OpenJournal) -> bool {
+        let unpublished = journal.window.last().0 - journal.window.published().0;
+        Self::accepts_changes(journal) && (unpublished < FAIR_SHARE || !self.services.overload.is_crowded())
     }
 
     /// Whether a change may be decided now: the window has room, and no id search is running. After the end of
@@ -234,10 +245,10 @@ impl Worker {
         }
     }
 
-    /// A full store accepts nothing new, but duplicates still get their result.
+    /// A full store or an overloaded node accepts nothing new, but duplicates still get their result.
     pub(super) fn has_space(&self) -> Result<(), RequestError> {
         match self.services.rows.admits() {
-            None => Ok(()),
+            None => self.services.overload.admit(Demand::Running),
             Some(WriteRejection::Full) => Err(RequestError::Full),
             Some(WriteRejection::Busy) => Err(shed("store")),
             Some(WriteRejection::Closing) => Err(RequestError::Closing),

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
-use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::errors::Problem;
 use holdfast_base::limits::REPEAT_AFTER;
 use serde_json::{Value, json};
 use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
@@ -19,6 +19,7 @@ use super::clients::Client;
 use super::envelope;
 use super::protocol::CHAT_CHANNEL;
 use crate::http::forward::without_own;
+use crate::http::meter;
 use crate::policy::ApiState;
 use crate::routes::RouteState;
 use crate::routes::gms::{operations, upstream};
@@ -160,7 +161,7 @@ async fn session(
 
 impl Session {
     async fn open(url: &str, client: &Client) -> Result<Self, Problem> {
-        let permit = SESSIONS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, REPEAT_AFTER))?;
+        let permit = SESSIONS.try_acquire().map_err(|_| meter::busy("connections", REPEAT_AFTER))?;
         // No credentials were saved if the upstream server was configured after the client's handshake.
         let saved = client.credentials().and_then(|text| serde_json::from_str::<Credentials>(text).ok());
         let (pairs, ext) = saved.unwrap_or_else(|| (Vec::new(), json!({})));

@@ -1,0 +1,139 @@
+//! Decides from waiting times which work a node accepts. It is pure: the caller supplies the time.
+//!
+//! An *operation* is a journal write, or a read that a client waits for. It lasts until its worker handles the
+//! result, so it includes the wait for the store, for a CPU and for the worker.
+//!
+//! Operations that are slow do not prove an overload, because the store may be slow at any load. The node is
+//! overloaded if they complete, take twice as long as when they became slow, and still pile up. It then
+//! compares each request's expected wait, which is the backlog divided by the throughput, with a limit. Every
+//! admitted request raises that wait at once, so the node does not alternate between all and nothing.
+
+use std::time::Duration;
+
+/// The shortest period over which waits are averaged. Only a completion ends it, so a stall is one sample.
+const SAMPLE: Duration = Duration::from_millis(100);
+/// A longer sample was mostly idle or stalled, and says little about the throughput.
+const SAMPLE_MAX: Duration = Duration::from_millis(500);
+/// Shorter waits are never a queue.
+const SLOW: Duration = Duration::from_millis(40);
+/// The slow samples that set the baseline. The first may include operations from before the slowdown.
+const BASELINE_SAMPLES: u32 = 2;
+/// Consecutive samples at twice the baseline that prove a queue.
+const CONFIRMATIONS: u32 = 3;
+/// So few operations do not delay each other, and nothing is rejected.
+const BACKLOG_SMALL: u32 = 16;
+/// The smallest backlog that pauses background jobs.
+const BACKLOG_CROWDED: u32 = 64;
+/// The smallest backlog that starts the rejections. A busy machine slows a few clients, but piles up nothing.
+const BACKLOG_OVERLOADED: u32 = 256;
+/// How long a state lasts after its last evidence.
+const HOLD: Duration = Duration::from_secs(5);
+/// How much longer than a new conversation a running one may have to wait.
+const RUNNING_MARGIN: Duration = Duration::from_secs(1);
+/// How long rejecting new conversations gets to work before running ones are rejected.
+const RUNNING_GRACE: Duration = Duration::from_secs(3);
+
+/// What a request is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Demand {
+    /// A new conversation, or a channel's event, which its provider or mailbox keeps.
+    New,
+    /// A change to a running conversation.
+    Running,
+}
+
+/// The operations that completed since `began`.
+#[derive(Debug, Default)]
+struct Sample {
+    began: Duration,
+    count: u32,
+    waited: Duration,
+}
+
+/// A node's backlog and recent waits. Times are durations since the process started.
+#[derive(Debug, Default)]
+pub struct Judge {
+    backlog: u32,
+    sample: Sample,
+    /// Decaying sums of the completions and of the time that they took.
+    completed: u32,
+    elapsed: Duration,
+    /// The wait that is not caused by a queue.
+    baseline: Duration,
+    slow_samples: u32,
+    queued_samples: u32,
+    /// The smallest backlog of the queued samples.
+    least_backlog: u32,
+    crowded_until: Duration,
+    overloaded_since: Duration,
+    overloaded_until: Duration,
+}
+
+impl Judge {
+    /// Records the start of an operation.
+    pub fn begin(&mut self) {
+        self.backlog += 1;
+    }
+
+    /// Records the end of an operation.
+    pub fn end(&mut self, began: Duration, now: Duration) {
+        self.backlog -= 1;
+        self.sample.count += 1;
+        self.sample.waited += now.saturating_sub(began);
+        if now >= self.sample.began + SAMPLE {
+            let sample = std::mem::replace(&mut self.sample, Sample { began: now, ..Sample::default() });
+            self.completed = self.completed * 3 / 4 + sample.count;
+            self.elapsed = self.elapsed * 3 / 4 + (now - sample.began).min(SAMPLE_MAX);
+            self.assess(sample.waited / sample.count, now);
+        }
+    }
+
+    fn assess(&mut self, wait: Duration, now: Duration) {
+        let is_overloaded = now < self.overloaded_until;
+        self.slow_samples = if wait > SLOW { self.slow_samples.saturating_add(1) } else { 0 };
+        let ceiling = match is_overloaded {
+            false if self.slow_samples <= BASELINE_SAMPLES => wait,
+            // The store itself has become slower.
+            _ if self.backlog <= BACKLOG_SMALL => self.baseline * 5 / 4,
+            _ => self.baseline,
+        };
+        self.baseline = wait.min(ceiling).max(SLOW);
+        if wait < self.baseline * 2 {
+            self.queued_samples = 0;
+            return;
+        }
+        let least = if self.queued_samples == 0 { u32::MAX } else { self.least_backlog };
+        self.least_backlog = least.min(self.backlog);
+        self.queued_samples = self.queued_samples.saturating_add(1);
+        if self.queued_samples < CONFIRMATIONS || self.backlog < BACKLOG_CROWDED {
+            return;
+        }
+        self.crowded_until = now + HOLD;
+        if !is_overloaded && self.backlog >= BACKLOG_OVERLOADED.max(self.least_backlog * 3 / 2) {
+            (self.overloaded_since, self.overloaded_until) = (now, now + HOLD);
+        }
+    }
+
+    /// Whether background jobs pause, and conversations take turns.
+    #[must_use]
+    pub fn is_crowded(&self, now: Duration) -> bool {
+        now < self.crowded_until.max(self.overloaded_until)
+    }
+
+    /// Whether to accept a request. A rejection prolongs the overload.
+    pub fn admits(&mut self, demand: Demand, now: Duration) -> bool {
+        if now >= self.overloaded_until || self.backlog <= BACKLOG_SMALL {
+            return true;
+        }
+        let limit = match demand {
+            Demand::New => self.baseline * 3 / 2,
+            Demand::Running if now < self.overloaded_since + RUNNING_GRACE => return true,
+            Demand::Running => self.baseline * 3 / 2 + RUNNING_MARGIN,
+        };
+        let is_admitted = self.elapsed * self.backlog / self.completed.max(1) <= limit;
+        if !is_admitted {
+            self.overloaded_until = now + HOLD;
+        }
+        is_admitted
+    }
+}

@@ -1,0 +1,135 @@
+//! Runs the judge against a model of a store, millisecond by millisecond.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use super::judge::{Demand, Judge};
+
+/// One second's conditions. Rates are per second.
+#[derive(Clone, Copy)]
+struct Second {
+    new: u64,
+    running: u64,
+    capacity: u64,
+    /// What the store takes without a queue, in milliseconds.
+    latency: u64,
+}
+
+const CALM: Second = Second { new: 300, running: 300, capacity: 1_000, latency: 3 };
+
+#[derive(Debug, Default)]
+struct Outcome {
+    completed: u64,
+    rejected_new: u64,
+    rejected_running: u64,
+    longest_wait: u64,
+    was_crowded: bool,
+}
+
+#[derive(Default)]
+struct Model {
+    judge: Judge,
+    now: u64,
+    /// When each pending operation began.
+    queue: VecDeque<u64>,
+}
+
+impl Model {
+    fn run(&mut self, seconds: u64, second: Second) -> Outcome {
+        let mut outcome = Outcome::default();
+        for _ in 0..seconds * 1_000 {
+            self.now += 1;
+            let (millis, now) = (self.now, Duration::from_millis(self.now));
+            let due = |rate: u64| millis * rate / 1_000 - (millis - 1) * rate / 1_000;
+            outcome.rejected_new += self.offer(Demand::New, due(second.new));
+            outcome.rejected_running += self.offer(Demand::Running, due(second.running));
+            let ready = self.queue.partition_point(|began| began + second.latency <= millis);
+            for began in self.queue.drain(..ready.min(due(second.capacity) as usize)) {
+                self.judge.end(Duration::from_millis(began), now);
+                outcome.completed += 1;
+                outcome.longest_wait = outcome.longest_wait.max(millis - began);
+            }
+            outcome.was_crowded |= self.judge.is_crowded(now);
+        }
+        outcome
+    }
+
+    /// Returns how many were rejected.
+    fn offer(&mut self, demand: Demand, count: u64) -> u64 {
+        for admitted in 0..count {
+            if !self.judge.admits(demand, Duration::from_millis(self.now)) {
+                return count - admitted;
+            }
+            self.judge.begin();
+            self.queue.push_back(self.now);
+        }
+        0
+    }
+
+    fn calm() -> Self {
+        let mut model = Self::default();
+        model.run(2, CALM);
+        model
+    }
+}
+
+impl Outcome {
+    fn rejected(&self) -> u64 {
+        self.rejected_new + self.rejected_running
+    }
+}
+
+#[test]
+fn too_many_new_conversations_are_rejected_and_running_ones_stay_fast() {
+    for new in [800, 2_700] {
+        let mut model = Model::calm();
+        let surge = Second { new, ..CALM };
+        assert_eq!(model.run(6, surge).rejected_running, 0);
+        let steady = model.run(20, surge);
+        assert!(steady.rejected_new > 0 && steady.rejected_running == 0, "{steady:?}");
+        assert!(steady.completed > 19_000 && steady.longest_wait < 300, "{steady:?}");
+        model.run(6, CALM);
+        let after = model.run(1, CALM);
+        assert!(after.rejected() == 0 && !after.was_crowded && after.longest_wait < 10, "{after:?}");
+    }
+}
+
+#[test]
+fn running_conversations_are_rejected_when_they_alone_are_too_much() {
+    let mut model = Model::calm();
+    let flood = Second { running: 3_000, ..CALM };
+    model.run(15, flood);
+    let steady = model.run(10, flood);
+    assert_eq!(steady.rejected_new, 10 * CALM.new);
+    assert!(steady.rejected_running > 0 && steady.completed > 9_500, "{steady:?}");
+    assert!(steady.longest_wait < 1_500, "{steady:?}");
+}
+
+#[test]
+fn background_jobs_pause_before_anything_is_rejected() {
+    let outcome = Model::calm().run(3, Second { new: 750, ..CALM });
+    assert!(outcome.was_crowded && outcome.rejected() == 0, "{outcome:?}");
+}
+
+#[test]
+fn a_store_that_is_slow_at_any_load_rejects_and_pauses_nothing() {
+    for latency in [60, 300, 1_500] {
+        let outcome = Model::calm().run(30, Second { latency, ..CALM });
+        assert!(outcome.rejected() == 0 && !outcome.was_crowded, "{latency} ms: {outcome:?}");
+    }
+}
+
+#[test]
+fn stalls_reject_nothing() {
+    let mut model = Model::calm();
+    for seconds in [1, 3, 1] {
+        assert_eq!(model.run(seconds, Second { capacity: 0, ..CALM }).rejected(), 0);
+        assert_eq!(model.run(6, CALM).rejected(), 0);
+    }
+}
+
+#[test]
+fn a_starved_machine_with_few_clients_rejects_nothing() {
+    let mut model = Model::calm();
+    assert_eq!(model.run(10, Second { new: 15, running: 15, capacity: 10, latency: 50 }).rejected(), 0);
+}

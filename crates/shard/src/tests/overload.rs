@@ -1,0 +1,44 @@
+//! What the workers of an overloaded node accept.
+
+use std::collections::VecDeque;
+
+use futures_util::future::join_all;
+use holdfast_shard_api::RequestError;
+use holdfast_store::rows::embedded::disk::Disk;
+use holdfast_store::rows::embedded::{Options, open_at};
+
+use super::harness::{Clock, Node, SHARDS, accepted, center, customer, live, session};
+use crate::start;
+
+#[test]
+fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them() {
+    live(async {
+        let clock = Clock::new();
+        let options = Options { reserve_bytes: 0, cache_bytes: 1 << 20, ..Options::new("unused") };
+        let store = open_at(Box::new(Disk::new()), options).unwrap();
+        let shards = start(clock.runtime(), store.clone(), SHARDS).await.unwrap();
+        let (overload, node) = (shards.overload, Node { router: shards.router, store });
+        node.router.apply_center(0, center()).await.unwrap();
+        accepted(&node.create(session(1)).await);
+
+        let mut backlog = VecDeque::new();
+        for _ in 0..12 {
+            backlog.extend((0..200).map(|_| overload.begin()));
+            clock.advance(100);
+            backlog.drain(..5);
+        }
+        let (customer, ids) = (customer(), ["a", "b", "c", "d", "e", "f"]);
+        let answers = join_all(ids.map(|id| node.say(&customer, session(1), (id, None, id)))).await;
+        assert!(answers.iter().map(accepted).is_sorted(), "a flood waits, and keeps its order");
+        assert_eq!(node.create(session(2)).await, Err(RequestError::Busy { retry_ms: 2_000 }));
+        assert!(accepted(&node.create(session(1)).await).1, "a retry gets its original result");
+
+        clock.advance(3_000);
+        let late = || node.say(&customer, session(1), ("late", None, "late"));
+        assert_eq!(late().await, Err(RequestError::Busy { retry_ms: 1_000 }));
+
+        backlog.clear();
+        assert!(!accepted(&late().await).1);
+        assert!(!accepted(&node.create(session(2)).await).1);
+    });
+}
