@@ -8,6 +8,7 @@ mod cut;
 mod erasure;
 pub mod nemesis;
 pub mod observe;
+mod overload;
 pub mod play;
 mod records;
 pub mod report;
@@ -48,6 +49,8 @@ pub struct Args {
 enum What {
     /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
+    /// Offer three times the capacity while chats are running, alone and with a node killed
+    Overload(overload::Args),
     /// Simulate three sites with network latency, and fail, isolate and restore each site; needs root
     Site(site::Args),
     /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
@@ -153,6 +156,7 @@ fn folder() -> PathBuf {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
+        What::Overload(args) => overload::run(args)?,
         What::Site(args) => return site::run(args),
         What::Channels(args) => channels::run(args)?,
         What::Actions(args) => actions::run(args)?,

@@ -1,0 +1,181 @@
+//! The surge: visitors who start a conversation, send a few messages without a pause, and close it. They speak
+//! HTTP on plain sockets, because they share the cores with the cluster.
+
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::net::{SocketAddr, TcpStream};
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::time::Duration;
+
+use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::wait::pause;
+
+use crate::drill::scene::clock::{micros, unix};
+
+/// The service and the queue of the visitors. No agent serves it.
+pub const CONFIGURATION: &str = "\n[queue.surge]\nunit = \"load\"\nlimit = 100000\n\n[service.surge]\n\
+    unit = \"load\"\nqueue = \"surge\"\nanonymous = true\nleave_message = false\nask_rating = false\n";
+const MESSAGES: usize = 4;
+/// A conversation's writes: the creation, the messages and the close.
+pub const WRITES: usize = MESSAGES + 2;
+const RESPONSE_WAIT: Duration = Duration::from_secs(15);
+const RETRY_PAUSE: Duration = Duration::from_millis(200);
+const ATTEMPTS: usize = 100;
+
+/// What happened to the visitors of one run.
+#[derive(Default)]
+pub struct Visits {
+    /// When each write was acknowledged.
+    pub writes: Vec<u64>,
+    /// The id and token of each completed conversation.
+    pub completed: Vec<(String, String)>,
+    /// The idempotency keys of the rejected ones.
+    pub rejected: Vec<String>,
+}
+
+/// One connection, which moves to the next node when it fails.
+pub struct Visitor<'a> {
+    nodes: &'a [SocketAddr],
+    node: usize,
+    stream: Option<BufReader<TcpStream>>,
+}
+
+impl<'a> Visitor<'a> {
+    pub const fn new(nodes: &'a [SocketAddr], node: usize) -> Self {
+        Self { nodes, node, stream: None }
+    }
+
+    fn exchange(&mut self, request: &str) -> anyhow::Result<(u16, String)> {
+        let mut stream = match self.stream.take() {
+            Some(stream) => stream,
+            None => BufReader::new(TcpStream::connect(self.nodes[self.node % self.nodes.len()])?),
+        };
+        stream.get_ref().set_read_timeout(Some(RESPONSE_WAIT))?;
+        stream.get_mut().write_all(request.as_bytes())?;
+        let mut line = String::new();
+        stream.read_line(&mut line)?;
+        let status = line.get(9..12).context("the connection was closed")?.parse()?;
+        let mut length = 0;
+        while line.len() > "\r\n".len() {
+            line.clear();
+            stream.read_line(&mut line)?;
+            if let Some(value) = line.strip_prefix("content-length: ") {
+                length = value.trim_end().parse()?;
+            }
+        }
+        let mut body = vec![0; length];
+        stream.read_exact(&mut body)?;
+        self.stream = Some(stream);
+        Ok((status, String::from_utf8(body)?))
+    }
+
+    /// Retries with the same key until the outcome is definite. Returns `None` if the first attempt was
+    /// rejected as `busy` and `may_leave` is set.
+    fn send(
+        &mut self,
+        (line, token): (&str, &str),
+        (key, body): (&str, &str),
+        may_leave: bool,
+    ) -> anyhow::Result<Option<String>> {
+        let bearer =
+            if token.is_empty() { String::new() } else { format!("authorization: Bearer {token}\r\n") };
+        let request = format!(
+            "{line} HTTP/1.1\r\nhost: drill\r\n{bearer}idempotency-key: {key}\r\n\
+             content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+            body.len()
+        );
+        for attempt in 0..ATTEMPTS {
+            match self.exchange(&request) {
+                Ok((200..300, body)) => return Ok(Some(body)),
+                Ok((503, body)) if may_leave && attempt == 0 && body.contains("\"busy\"") => return Ok(None),
+                Ok((503, _)) => {}
+                Ok((status, body)) => bail!("{line} failed with {status}: {body}"),
+                Err(_) => self.node += 1,
+            }
+            pause(RETRY_PAUSE);
+        }
+        bail!("{line} has no definite outcome after {ATTEMPTS} attempts")
+    }
+
+    fn create(&mut self, key: &str, may_leave: bool) -> anyhow::Result<Option<String>> {
+        self.send(("POST /v1/sessions", ""), (key, r#"{"service":"surge"}"#), may_leave)
+    }
+
+    fn converse(&mut self, key: String, visits: &mut Visits) -> anyhow::Result<()> {
+        let Some(created) = self.create(&key, true)? else {
+            visits.rejected.push(key);
+            return Ok(());
+        };
+        visits.writes.push(unix());
+        let (session, token) = (field(&created, "session")?, field(&created, "token")?);
+        for number in 0..=MESSAGES {
+            let (route, body) = match number {
+                MESSAGES => ("close", "{}".to_owned()),
+                _ => ("messages", format!(r#"{{"text":"surge {number}"}}"#)),
+            };
+            let line = format!("POST /v1/sessions/{session}/{route}");
+            self.send((&line, token), (&format!("write-{number}"), &body), false)?;
+            visits.writes.push(unix());
+        }
+        visits.completed.push((session.to_owned(), token.to_owned()));
+        Ok(())
+    }
+
+    /// Whether the conversation has each message once, in order.
+    pub fn is_intact(&mut self, (session, token): &(String, String)) -> anyhow::Result<bool> {
+        let line = format!("GET /v1/sessions/{session}/events");
+        let events = self.send((&line, token), ("read", ""), false)?.unwrap_or_default();
+        let numbers = events.split(r#""text":"surge "#).skip(1).map(|rest| rest.get(..1)?.parse().ok());
+        Ok(numbers.eq((0..MESSAGES).map(Some)))
+    }
+
+    /// Whether a rejected creation was stored after all.
+    pub fn was_stored(&mut self, key: &str) -> anyhow::Result<bool> {
+        Ok(!self.create(key, false)?.unwrap_or_default().contains(r#""repeated":false"#))
+    }
+}
+
+fn field<'a>(json: &'a str, name: &str) -> anyhow::Result<&'a str> {
+    let rest = json.split_once(&format!("\"{name}\":\"")).with_context(|| format!("no {name} in {json}"))?.1;
+    rest.split('"').next().context("an unterminated string")
+}
+
+/// Plays visitors for `time` on `connections` connections. With a `rate` per second, they arrive whether or not
+/// the cluster keeps up. Without one, each follows the previous one of its connection.
+pub fn play(
+    nodes: &[SocketAddr],
+    connections: usize,
+    rate: Option<f64>,
+    time: Duration,
+) -> anyhow::Result<Visits> {
+    let (began, next) = (unix(), AtomicU64::new(0));
+    let end = began + micros(time);
+    let connection = |index| {
+        let (mut visitor, mut visits) = (Visitor::new(nodes, index), Visits::default());
+        loop {
+            let number = next.fetch_add(1, Relaxed);
+            let due = rate.map_or(began, |rate| began + (number as f64 / rate * 1e6) as u64);
+            if due.max(unix()) >= end {
+                return anyhow::Ok(visits);
+            }
+            pause(Duration::from_micros(due.saturating_sub(unix())));
+            visitor.converse(format!("{:032x}", creation_key(began, number)), &mut visits)?;
+        }
+    };
+    std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..connections).map(|index| scope.spawn(move || connection(index))).collect();
+        let mut all = Visits::default();
+        for thread in threads {
+            let visits = thread.join().ok().context("a visitor panicked")??;
+            all.writes.extend(visits.writes);
+            all.completed.extend(visits.completed);
+            all.rejected.extend(visits.rejected);
+        }
+        ensure!(!all.completed.is_empty(), "no visitor completed a conversation");
+        Ok(all)
+    })
+}
+
+/// A unique number whose digits vary, as those of an anonymous caller's key must.
+fn creation_key(began: u64, number: u64) -> u128 {
+    (u128::from(number) << 64 | u128::from(began)).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)
+}
