@@ -104,6 +104,7 @@ pub struct Stats {
     pub retries: AtomicU64,
     /// Requests that were sent to a second server because the first was slow.
     pub speculated: AtomicU64,
+    pub(crate) slow_servers: crate::connect::slow_servers::SlowServers,
     /// Write requests that carried more than one row.
     pub batches: AtomicU64,
     /// Rows put or deleted.

@@ -1,22 +1,44 @@
-//! Counts speculative executions, which the driver reports only to a history listener.
+//! Observes speculative executions, which the driver reports only to a history listener.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 
+use parking_lot::Mutex;
 use scylla::errors::{RequestAttemptError, RequestError};
 use scylla::observability::history::{AttemptId, HistoryListener, RequestId, SpeculativeId};
 use scylla::policies::retry::RetryDecision;
+use tokio::time::Instant;
 
 use crate::stats::Stats;
 
-/// A listener that keeps no history, and returns dummy ids.
+/// How many of the latest requests are remembered.
+const REQUESTS: usize = 4_096;
+/// The id of every attempt that is not speculative. A speculative attempt has the id of its request.
+const ORDINARY: AttemptId = AttemptId(REQUESTS);
+
+/// Counts speculative executions, and reports the servers that they overtake.
 #[derive(Debug)]
-pub struct Listener(pub Arc<Stats>);
+pub struct Listener {
+    stats: Arc<Stats>,
+    started: AtomicUsize,
+    /// The server of the ordinary attempt, by request id.
+    first_servers: Box<[Mutex<Option<SocketAddr>>]>,
+}
+
+impl Listener {
+    /// A listener that records in `stats`.
+    #[must_use]
+    pub fn new(stats: Arc<Stats>) -> Self {
+        let first_servers = (0..REQUESTS).map(|_| Mutex::default()).collect();
+        Self { stats, started: AtomicUsize::new(0), first_servers }
+    }
+}
 
 impl HistoryListener for Listener {
     fn log_request_start(&self) -> RequestId {
-        RequestId(0)
+        RequestId(self.started.fetch_add(1, Relaxed) % REQUESTS)
     }
 
     fn log_request_success(&self, _: RequestId) {}
@@ -24,15 +46,28 @@ impl HistoryListener for Listener {
     fn log_request_error(&self, _: RequestId, _: &RequestError) {}
 
     fn log_new_speculative_fiber(&self, _: RequestId) -> SpeculativeId {
-        self.0.speculated.fetch_add(1, Relaxed);
+        self.stats.speculated.fetch_add(1, Relaxed);
         SpeculativeId(0)
     }
 
-    fn log_attempt_start(&self, _: RequestId, _: Option<SpeculativeId>, _: SocketAddr) -> AttemptId {
-        AttemptId(0)
+    fn log_attempt_start(
+        &self,
+        request: RequestId,
+        speculation: Option<SpeculativeId>,
+        server: SocketAddr,
+    ) -> AttemptId {
+        if speculation.is_some() {
+            return AttemptId(request.0);
+        }
+        *self.first_servers[request.0].lock() = Some(server);
+        ORDINARY
     }
 
-    fn log_attempt_success(&self, _: AttemptId) {}
+    fn log_attempt_success(&self, attempt: AttemptId) {
+        if let Some(overtaken) = self.first_servers.get(attempt.0).and_then(|server| *server.lock()) {
+            self.stats.slow_servers.record_overtaken(overtaken, Instant::now());
+        }
+    }
 
     fn log_attempt_error(&self, _: AttemptId, _: &RequestAttemptError, _: &RetryDecision) {}
 }

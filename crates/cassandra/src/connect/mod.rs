@@ -22,6 +22,7 @@ pub(super) mod fault;
 pub mod listener;
 pub mod policy;
 pub(super) mod reconnect;
+pub(super) mod slow_servers;
 pub(super) mod tls;
 
 /// Why a session could not be created.
@@ -137,13 +138,14 @@ fn profile(
     stats: &Arc<Stats>,
 ) -> scylla::client::execution_profile::ExecutionProfileBuilder {
     let speculation = policy::Speculation::new(options.speculate_after, stats.clone());
+    let servers = slow_servers::SlowServersLast { policy: balancing(options, true), stats: stats.clone() };
     ExecutionProfile::builder()
         .consistency(Consistency::LocalQuorum)
         .serial_consistency(Some(SerialConsistency::LocalSerial))
         .request_timeout(Some(options.request_timeout))
         .retry_policy(Arc::new(policy::Retry::new(stats.clone())))
         .speculative_execution_policy(Some(Arc::new(speculation)))
-        .load_balancing_policy(balancing(options, true))
+        .load_balancing_policy(Arc::new(servers))
 }
 
 /// Prefers the replicas in the configured rack, then the other replicas, then the rest of the datacenter.

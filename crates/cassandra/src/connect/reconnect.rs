@@ -64,7 +64,7 @@ async fn connected(shared: &Arc<Shared>) -> bool {
 async fn establish(shared: &Arc<Shared>) -> Result<Link, ConnectError> {
     let session = Arc::new(working(&shared.options, &shared.stats).await?);
     (shared.check)(session.clone()).await.map_err(ConnectError::Schema)?;
-    let listener: Arc<dyn HistoryListener> = Arc::new(Listener(shared.stats.clone()));
+    let listener: Arc<dyn HistoryListener> = Arc::new(Listener::new(shared.stats.clone()));
     let prepared = Prepared::new(&session, &shared.options, &listener).await?;
     let link = Link { session, prepared, listener };
     // Installing the session closes the circuit breaker, so first verify that a quorum responds.
