@@ -17,6 +17,9 @@ pub struct HealthReport {
     /// Whether it has given up its shards because it is slow, or is about to.
     #[peer(4)]
     pub is_withdrawing: bool,
+    /// The percentage of its peers' heartbeats that had to be retransmitted.
+    #[peer(5)]
+    pub loss_percent: u32,
 }
 
 impl HealthReport {

@@ -31,4 +31,9 @@ pub trait OwnershipLog: Send + Sync + 'static {
     fn is_alone(&self) -> bool {
         false
     }
+
+    /// The percentage of its peers' recent packets that this node lost.
+    fn loss_percent(&self) -> u32 {
+        0
+    }
 }

@@ -12,7 +12,7 @@ const TAKEOVERS_SHOWN: usize = 8;
 pub(super) fn render(report: &Report) -> String {
     let mut text = head(report);
     text.push('\n');
-    let rows: Vec<[String; 11]> = report.nodes.iter().map(|node| row(report, node)).collect();
+    let rows: Vec<[String; 12]> = report.nodes.iter().map(|node| row(report, node)).collect();
     let titles = [
         "NODE",
         "STATE",
@@ -25,6 +25,7 @@ pub(super) fn render(report: &Report) -> String {
         "PEER",
         "STORE MS",
         "STALL MS",
+        "LOSS %",
     ];
     text.push_str(&columns(titles, &rows));
     text.push('\n');
@@ -73,7 +74,7 @@ fn head(report: &Report) -> String {
     text
 }
 
-fn row(report: &Report, node: &Node) -> [String; 11] {
+fn row(report: &Report, node: &Node) -> [String; 12] {
     let role = match (node.votes, node.learns) {
         (true, _) if node.leads => "leader",
         (true, _) => "voter",
@@ -103,6 +104,7 @@ fn row(report: &Report, node: &Node) -> [String; 11] {
         dash(&node.peer),
         node.health.map_or_else(|| "-".to_owned(), |health| health.store_ms.to_string()),
         node.health.map_or_else(|| "-".to_owned(), |health| health.stall_ms.to_string()),
+        node.health.map_or_else(|| "-".to_owned(), |health| health.loss_percent.to_string()),
     ]
 }
 

@@ -27,7 +27,8 @@ fn report() -> Report {
     let mut nodes = vec![node("n1", "up", 2), node("n2", "draining", 1), node("n3", "gone", 0)];
     nodes[0].leads = true;
     nodes[1].lag = Some(3);
-    nodes[1].health = Some(crate::ops::cluster::Health { store_ms: 302, stall_ms: 1, slow: true });
+    nodes[1].health =
+        Some(crate::ops::cluster::Health { store_ms: 302, stall_ms: 1, loss_percent: 0, slow: true });
     nodes[2].ended = Some("port_refuses".into());
     nodes[2].link = None;
     let raft = Raft { term: 4, leader: Some("n1".into()), applied: 51, last_log: 51, ..Raft::default() };
@@ -67,10 +68,10 @@ fn a_report_is_rendered_as_a_table() {
         "\
 generation 1, level 1: Raft leader n1, term 4; n1 has applied entry 51; edges connected to n1: 2
 
-NODE  STATE                ROLE    SHARDS  INCARNATION  ZONE  LINK       LAG  PEER     STORE MS  STALL MS
-n1    up                   leader       2            9  a     (self)       -  n1:7083         -         -
-n2    draining (slow)      voter        1            9  a     connected    3  n2:7083       302         1
-n3    gone (port refuses)  voter        0            9  a     -            -  n3:7083         -         -
+NODE  STATE                ROLE    SHARDS  INCARNATION  ZONE  LINK       LAG  PEER     STORE MS  STALL MS  LOSS %
+n1    up                   leader       2            9  a     (self)       -  n1:7083         -         -       -
+n2    draining (slow)      voter        1            9  a     connected    3  n2:7083       302         1       0
+n3    gone (port refuses)  voter        0            9  a     -            -  n3:7083         -         -       -
 
 3 shards on 2 nodes; epochs 1.2 to 1.5
 

@@ -114,6 +114,8 @@ pub struct Health {
     pub store_ms: u32,
     /// The median time for which a task that was due had to wait for a thread, in milliseconds.
     pub stall_ms: u32,
+    /// The percentage of its peers' heartbeats that had to be retransmitted.
+    pub loss_percent: u32,
     /// Whether the node gives up its shards because it is slower than its peers.
     pub slow: bool,
 }

@@ -52,4 +52,8 @@ impl OwnershipLog for RaftOwnershipLog {
     fn is_alone(&self) -> bool {
         !has_quorum(&self.cluster, &self.detector.verdicts().borrow())
     }
+
+    fn loss_percent(&self) -> u32 {
+        self.detector.loss_percent()
+    }
 }

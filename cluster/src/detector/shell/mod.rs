@@ -104,6 +104,12 @@ impl Detector {
         self.detector.verdicts()
     }
 
+    /// The percentage of the recent heartbeats to this node that had to be retransmitted.
+    #[must_use]
+    pub fn loss_percent(&self) -> u32 {
+        self.detector.loss_percent()
+    }
+
     /// The counters, and the longest gaps since the last call.
     #[must_use]
     pub fn figures(&self) -> DetectorFigures {

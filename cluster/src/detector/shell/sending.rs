@@ -74,7 +74,8 @@ async fn beat(dialer: Dialer, (name, addr): Destination, detector: Arc<DetectorT
 /// workers are stuck.
 async fn send(mut pipe: Pipe, dialer: &Dialer, detector: &DetectorTask) {
     let mut beats = interval(limits::BEAT_EVERY);
-    beats.set_missed_tick_behavior(MissedTickBehavior::Skip);
+    // Two heartbeats in quick succession would look like a retransmission.
+    beats.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         beats.tick().await;
         let incarnation = dialer.identity().incarnation();

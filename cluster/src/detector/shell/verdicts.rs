@@ -130,6 +130,10 @@ impl DetectorTask {
         self.note(&suspicion, found);
     }
 
+    pub(super) fn loss_percent(&self) -> u32 {
+        self.suspicion.lock().loss_percent(self.began.elapsed())
+    }
+
     pub(super) fn figures(&self) -> DetectorFigures {
         let (longest, suspect_after) = {
             let mut suspicion = self.suspicion.lock();

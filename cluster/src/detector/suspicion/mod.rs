@@ -13,6 +13,7 @@
 //! suspicion beyond [`limits::SUSPECT_AT_MOST`].
 
 mod gaps;
+mod losses;
 mod subject;
 #[cfg(test)]
 mod tests;
@@ -253,6 +254,16 @@ impl Suspicion {
     /// The longest heartbeat gap and the longest stall of this node since the last call.
     pub fn longest(&mut self) -> (Duration, Duration) {
         (std::mem::take(&mut self.longest_gap), std::mem::take(&mut self.longest_stall))
+    }
+
+    /// The percentage of packets that this node loses: the lower median over its peers, so that one lossy peer
+    /// does not count.
+    #[must_use]
+    pub fn loss_percent(&self, now: Moment) -> u32 {
+        let now = self.running_time(now);
+        let mut each: Vec<u32> = self.subjects.values().map(|subject| subject.losses.percent(now)).collect();
+        each.sort_unstable();
+        each.get(each.len().saturating_sub(1) / 2).copied().unwrap_or(0)
     }
 
     /// The longest current timeout of any peer.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::gaps::Gaps;
+use super::losses::Losses;
 use super::tokens::Token;
 use super::{Finding, Moment, Reason};
 use crate::detector::limits;
@@ -16,6 +17,7 @@ pub(super) struct Subject {
     pub(super) suspected: Option<Reason>,
     /// The token that the current suspicion took from the eviction rate limiter, if any.
     pub(super) token: Option<Token>,
+    pub(super) losses: Losses,
     since: Moment,
     last_beat: Option<Moment>,
     gaps: Gaps,
@@ -32,6 +34,7 @@ impl Subject {
             peer,
             suspected: None,
             token: None,
+            losses: Losses::default(),
             since,
             last_beat: None,
             gaps: Gaps::default(),
@@ -47,6 +50,7 @@ impl Subject {
         let gap = self.last_beat.map_or(Duration::ZERO, |last_beat| now.saturating_sub(last_beat));
         if self.last_beat.is_some() && self.suspected.is_none() {
             self.gaps.note(gap);
+            self.losses.record_gap(gap, now);
         }
         self.last_beat = Some(now);
         gap

@@ -75,6 +75,8 @@ impl HealthWatch {
     }
 
     async fn compare(&self, me: Incarnation) -> ServingState {
+        let loss_percent = self.ownership_log.loss_percent();
+        self.services.health.lock().record_loss(loss_percent);
         let own = self.services.health_report();
         holdfast_metrics::health().store.set(own.store_ms.into());
         holdfast_metrics::health().stall.set(own.stall_ms.into());
@@ -91,7 +93,11 @@ impl HealthWatch {
     /// Returns the current time.
     fn withdraw(&self, isolation: &Isolation) -> Duration {
         let own = self.services.health_report();
-        let why = if own.is_flapping { "flapping" } else { "slow" };
+        let why = match own {
+            HealthReport { is_flapping: true, .. } => "flapping",
+            HealthReport { loss_percent: 1.., .. } => "packet loss",
+            _ => "slow",
+        };
         tracing::warn!(
             why,
             millis = own.delay_ms(),

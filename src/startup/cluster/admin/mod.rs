@@ -80,6 +80,7 @@ impl ClusterAdmin for RaftAdmin {
                 node.health = health.get(&node.name).map(|health| Health {
                     store_ms: health.store_ms,
                     stall_ms: health.stall_ms,
+                    loss_percent: health.loss_percent,
                     slow: health.is_withdrawing,
                 });
             }
@@ -94,7 +95,7 @@ impl ClusterAdmin for RaftAdmin {
             let map = admin.cluster.map().map.clone();
             match act {
                 Act::Promote => admin.promote(&node).await,
-                Act::Drain => admin.propose_if_needed(plan::drain(&map, &node)?).await,
+                Act::Drain => admin.drain(plan::drain(&map, &node)?, &node).await,
                 Act::Undrain => admin.propose_if_needed(plan::undrain(&map, &node)?).await,
                 Act::Remove => admin.remove(&node).await,
             }
@@ -109,6 +110,18 @@ impl RaftAdmin {
             WriteRejection::Full | WriteRejection::Closing => why.to_string(),
         });
         Store { keyspace: self.keyspace.clone(), replication: None, error }
+    }
+
+    /// A slow node that already drains will return by itself, so it must not be reported as drained.
+    async fn drain(&self, command: Option<Command>, node: &NodeName) -> Result<bool, OperationError> {
+        if command.is_none()
+            && self.health.reports().await.get(&node.0).is_some_and(|node| node.is_withdrawing)
+        {
+            let reason =
+                "the node is slow, and takes its shards back when it recovers; stop it to keep it out";
+            return Err(OperationError::NotNow(reason.into()));
+        }
+        self.propose_if_needed(command).await
     }
 
     async fn promote(&self, node: &NodeName) -> Result<bool, OperationError> {

@@ -72,6 +72,29 @@ impl World {
 }
 
 #[test]
+fn only_retransmissions_from_most_peers_count_as_lost_packets() {
+    // Each round omits one of ten heartbeats of some peers, and then delivers `extra` ones at once.
+    let loss_after = |lossy: u64, extra: usize, is_stalled: bool| {
+        let mut world = World::of(2);
+        for _ in 0..10 {
+            world.run(400, |_| true);
+            if is_stalled {
+                world.now += 50;
+            } else {
+                world.run(50, |peer| peer > lossy);
+            }
+            world.run(50, |_| true);
+            (1..=lossy).for_each(|number| (0..extra).for_each(|_| world.beat(&peer(number))));
+        }
+        [0, 5_000].map(|later| world.suspicion.loss_percent(ms(world.now + later)))
+    };
+    assert_eq!(loss_after(2, 1, false), [10, 0]);
+    assert_eq!(loss_after(1, 1, false), [0, 0], "one peer loses the packets");
+    assert_eq!(loss_after(2, 0, false), [0, 0], "the senders are late");
+    assert_eq!(loss_after(2, 1, true), [0, 0], "this node is late");
+}
+
+#[test]
 fn peers_that_send_heartbeats_are_not_suspected() {
     let mut world = World::of(5);
     world.run(60_000, |_| true);

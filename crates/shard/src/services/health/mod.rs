@@ -15,8 +15,10 @@ use holdfast_shard_api::health::HealthReport;
 
 /// How many probes the medians cover.
 const PROBES: usize = 7;
-/// An outlier's delay is at least this multiple of its peers' median.
+/// An outlier's delay or packet loss is at least this multiple of its peers' median.
 const OUTLIER_RATIO: u32 = 5;
+/// A node that loses fewer of its packets than this percentage is no outlier.
+const LOSSY_FROM: u32 = 3;
 /// Consecutive comparisons that must find an outlier. Peers that slow down too notice it meanwhile.
 const CONFIRMATIONS: u32 = 3;
 /// How many peers must be up to take the shards.
@@ -68,6 +70,7 @@ pub enum ServingState {
 #[derive(Debug, Default)]
 pub struct Health {
     probes: VecDeque<Probe>,
+    loss_percent: u32,
     standing: ServingState,
     confirmations: u32,
     last_incident: Option<Duration>,
@@ -87,6 +90,11 @@ impl Health {
         if probe.stall >= HANG {
             self.record_incident(now);
         }
+    }
+
+    /// Records the share of its packets that this node has recently lost.
+    pub fn record_loss(&mut self, percent: u32) {
+        self.loss_percent = percent;
     }
 
     /// Forgets the probes after an outage of the store, from which nodes recover at different times.
@@ -118,6 +126,7 @@ impl Health {
             stall_ms: self.median_ms(|probe| probe.stall),
             is_flapping: self.is_within_probation(self.flapped_at, now),
             is_withdrawing: self.standing != ServingState::Serving,
+            loss_percent: self.loss_percent,
         }
     }
 
@@ -137,7 +146,10 @@ impl Health {
     #[must_use]
     pub fn needs_peers(&self, slow_from: Duration, now: Duration) -> bool {
         let own = self.report(now);
-        own.is_withdrawing || own.is_flapping || self.is_slow(&own, slow_from)
+        own.is_withdrawing
+            || own.is_flapping
+            || own.loss_percent >= LOSSY_FROM
+            || self.is_slow(&own, slow_from)
     }
 
     fn is_slow(&self, own: &HealthReport, slow_from: Duration) -> bool {
@@ -151,7 +163,10 @@ impl Health {
         let reports = || peers.iter().filter_map(|peer| peer.report);
         let is_most = |count: usize| 2 * count > reports().count();
         let faster = reports().filter(|peer| peer.delay_ms().saturating_mul(OUTLIER_RATIO) <= own.delay_ms());
-        if self.is_slow(&own, slow_from) && is_most(faster.count()) {
+        let more_reliable =
+            reports().filter(|peer| peer.loss_percent.saturating_mul(OUTLIER_RATIO) <= own.loss_percent);
+        let is_lossy = own.loss_percent >= LOSSY_FROM && is_most(more_reliable.count());
+        if is_lossy || (self.is_slow(&own, slow_from) && is_most(faster.count())) {
             (self.confirmations, self.outlier_at) = (self.confirmations.saturating_add(1), Some(now));
         } else {
             self.confirmations = 0;

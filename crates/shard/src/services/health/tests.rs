@@ -54,6 +54,19 @@ fn an_outlier_withdraws_and_each_relapse_doubles_its_probation() {
 }
 
 #[test]
+fn a_node_withdraws_if_it_alone_loses_packets() {
+    for (own, others, seconds) in [(10, 1, Some(1)), (2, 0, None), (10, 8, None)] {
+        let report = Some(HealthReport { loss_percent: others, ..HealthReport::default() });
+        let mut node = Node::default();
+        node.health.record_loss(own);
+        assert_eq!(
+            node.seconds_until(ServingState::Withdrawn, 2, &[Peer { is_up: true, report }; 2]),
+            seconds
+        );
+    }
+}
+
+#[test]
 fn a_node_stays_unless_it_alone_is_slow_and_the_others_can_take_over() {
     let withdrawing = Some(HealthReport { is_withdrawing: true, ..HealthReport::default() });
     for (why, store, peers) in [
