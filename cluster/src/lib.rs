@@ -53,4 +53,4 @@ pub mod transport;
 pub use contract::Agreement;
 pub use facade::{BootstrapError, Cluster, Config, JoinError, MemberError, ProposeError, Status, Timing};
 pub use holdfast_ownership::{self as ownership, View};
-pub use log::OpenError;
+pub use log::{OpenError, slow_down_disk};

@@ -21,6 +21,7 @@ use serde::{Deserialize, Serialize};
 
 pub use identity::{Identity, Lock, random_u64, replace};
 use writer::Job;
+pub use writer::slow_down_disk;
 
 use crate::limits;
 

@@ -2,6 +2,7 @@
 //! error, because a failed sync leaves the file in an unknown state.
 
 use std::io;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::Receiver;
 use std::time::Duration;
 
@@ -13,6 +14,14 @@ use crate::limits;
 
 /// A commit that takes this long is logged, because elections and failovers wait for several of them.
 const SLOW_COMMIT: Duration = Duration::from_millis(100);
+
+/// The delay that a drill adds to each commit. It is global because a process runs one node.
+static DRILL_DELAY_MS: AtomicU64 = AtomicU64::new(0);
+
+/// Simulates a slow disk under the Raft log, until it is called with zero.
+pub fn slow_down_disk(by_ms: u64) {
+    DRILL_DELAY_MS.store(by_ms, Ordering::Relaxed);
+}
 
 /// Changes, and a callback for when they are durable.
 pub struct Job {
@@ -35,6 +44,8 @@ pub fn run(inbox: &Receiver<Job>, mut segments: Segments) {
         let (ops, waiting) = gather(first, inbox);
         if broken.is_none() {
             let began = Instant::now();
+            #[expect(clippy::disallowed_methods, reason = "blocking the thread is the fault")]
+            std::thread::sleep(Duration::from_millis(DRILL_DELAY_MS.load(Ordering::Relaxed)));
             broken = segments.commit(&ops).err();
             if began.elapsed() >= SLOW_COMMIT {
                 tracing::info!(millis = began.elapsed().as_millis(), "a Raft log sync was slow");

@@ -64,6 +64,18 @@ impl Evaluator {
         match check {
             Check::Median(group, limit) => self.pause("median", |all| all.p50, group, limit, rounds),
             Check::P99(group, limit) => self.pause("p99", |all| all.p99, group, limit, rounds),
+            Check::Longest(group, limit) => self.pause("longest", |all| all.max, group, limit, rounds),
+            Check::SettledLatency(most) => {
+                let p99 = |of: fn(&Impact) -> &[f64]| {
+                    Percentiles::of(rounds.iter().flat_map(|round| of(round)).copied()).p99
+                };
+                let (settled, healthy) =
+                    (p99(|round| &round.settled_latencies), p99(|round| &round.baseline_latencies));
+                let what = format!(
+                    "p99 latency after ten seconds ({settled:.1} ms) to the baseline's ({healthy:.1} ms)"
+                );
+                Some(Finding { what, found: settled / healthy, most, unit: "times" })
+            }
             Check::NoFailure(group) => {
                 let of = if group == Group::All { String::new() } else { format!(" of {}", group.label()) };
                 none(&format!("failed requests{of}"), &|round| round.failures(group).count())

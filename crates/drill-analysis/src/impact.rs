@@ -4,7 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::History;
-use super::window::{Percentiles, Span, UnixMicros, baseline_pauses, fault_pauses};
+use super::window::{Message, Percentiles, Span, UnixMicros, baseline_pauses, fault_pauses};
+
+/// The time in which a cluster must have routed around a sick node, in microseconds.
+const SETTLES_WITHIN: UnixMicros = 10_000_000;
 
 /// What the failed nodes served before the fault.
 #[derive(Debug, Clone, Default)]
@@ -49,7 +52,7 @@ pub struct Fault {
     pub victims: Victims,
     /// The silence after which a node is suspected.
     pub heartbeat_timeout_ms: f64,
-    /// Nodes whose eviction was proposed. Known only to a drill that reads the node logs.
+    /// Nodes whose eviction was proposed, or that withdrew. Known only to a drill that reads the node logs.
     pub evictions: usize,
     /// Whether the victim joined again as a new incarnation. Also from the logs.
     pub rejoined: bool,
@@ -121,6 +124,10 @@ pub struct Impact {
     pub fault: Fault,
     /// Pauses in the baseline window.
     pub baseline: Vec<f64>,
+    /// The latency of each send in the baseline window.
+    pub baseline_latencies: Vec<f64>,
+    /// The latency of each send from ten seconds after the fault began.
+    pub settled_latencies: Vec<f64>,
     pauses: Vec<(Relation, f64)>,
     /// Failed requests, with their reasons.
     failures: Vec<(Relation, String)>,
@@ -152,7 +159,15 @@ impl Impact {
         let last = returns.iter().flatten().max();
         let pauses = fault_pauses(&history.messages, *window).into_iter();
         let failures = history.failures.iter().filter(|failure| window.contains(failure.at));
+        let sent_in =
+            |span: Span| history.messages.iter().filter(move |message| span.contains(message.scheduled));
+        let healthy = sent_in(fault.baseline)
+            .filter(|message| message.acknowledged.is_some_and(|at| at < fault.baseline.to));
         Self {
+            baseline_latencies: healthy.map(Message::pause).collect(),
+            settled_latencies: sent_in(Span { from: window.from + SETTLES_WITHIN, ..*window })
+                .map(Message::pause)
+                .collect(),
             baseline: baseline_pauses(&history.messages, fault.baseline).into_values().collect(),
             pauses: pauses.map(|(session, pause)| (relation(session), pause)).collect(),
             failures: failures.map(|failure| (relation(failure.session), failure.reason.clone())).collect(),

@@ -5,8 +5,8 @@ use super::impact::Group::{
     Undisrupted,
 };
 use Check::{
-    ClientsReconnect, LastReconnection, Median, NoEviction, NoFailure, P99, Reconnections, Recovers, Rejoins,
-    SecondConnections,
+    ClientsReconnect, LastReconnection, Longest, Median, NoEviction, NoFailure, P99, Reconnections, Recovers,
+    Rejoins, SecondConnections, SettledLatency,
 };
 use Limit::{AboveBaseline, AboveTimeout, Absolute};
 
@@ -38,11 +38,15 @@ pub enum Check {
     Median(Group, Limit),
     /// The p99 pause of a group.
     P99(Group, Limit),
+    /// The longest pause of a group.
+    Longest(Group, Limit),
+    /// The p99 latency of the sends from ten seconds after the fault began, as a multiple of the baseline's.
+    SettledLatency(f64),
     /// No request of the group fails, not even temporarily.
     NoFailure(Group),
     /// Every message is acknowledged eventually.
     Recovers,
-    /// No eviction is proposed.
+    /// No eviction is proposed, and no node withdraws as slow.
     NoEviction,
     /// The victim joins again.
     Rejoins,
@@ -74,7 +78,7 @@ fn operator(scenario: &str) -> Option<&'static [Check]> {
         "freeze" | "cut-peers" | "cut-store" => {
             &[P99(Affected, AboveBaseline(5_000.0)), P99(Unaffected, AboveTimeout(500.0))]
         }
-        "flap" | "stutter" | "stuck" | "slow-node" => &[P99(Affected, AboveBaseline(5_000.0))],
+        "flap" | "stutter" | "stuck" | "slow-node" | "slow-disk" => &[P99(Affected, AboveBaseline(5_000.0))],
         // Ten times the injected latency.
         "slow-store" => &[P99(Affected, AboveBaseline(500.0))],
         // The store is full for ten seconds.
@@ -105,6 +109,11 @@ fn takeover(scenario: &str) -> Option<&'static [Check]> {
         }
         "rolling" | "upgrade" | "add-remove" => &[P99(All, AboveBaseline(50.0)), NoFailure(All), NoEviction],
         "busy" | "store-hangs" => &[NoEviction, Reconnections(1.0), SecondConnections(1.0)],
+        "flap" | "stutter" | "stuck" | "slow-node" | "slow-disk" | "slow-server" | "packet-loss" => {
+            &[Longest(All, Absolute(5_000.0)), SettledLatency(2.0)]
+        }
+        "flap-then-hang" => &[Longest(All, Absolute(5_000.0))],
+        "slow-store" => &[NoEviction],
         "address-owner" => &[P99(OwnerFailed, AboveBaseline(1_000.0))],
         "address-edge" => &[P99(ClientNodeFailed, Absolute(2_000.0))],
         "address-edge-stop" | "address-edge-cut" => &[P99(ClientNodeFailed, Absolute(5_000.0))],

@@ -31,6 +31,8 @@ pub enum Fault {
     CutPeers,
     /// Delays every store request.
     SlowStore { by_ms: u64 },
+    /// Delays every write of the Raft log.
+    SlowDisk { by_ms: u64 },
     /// Makes store requests time out.
     SilentStore,
     /// Makes the store report that it is full.
@@ -50,7 +52,7 @@ impl Fault {
             Self::Clock { ahead_ms } if ahead_ms.unsigned_abs() > DRILL_AHEAD_MS => {
                 Some(format!("ahead_ms must be between -{DRILL_AHEAD_MS} and {DRILL_AHEAD_MS}"))
             }
-            Self::SlowStore { by_ms } if by_ms > DRILL_SLOW_MS => {
+            Self::SlowStore { by_ms } | Self::SlowDisk { by_ms } if by_ms > DRILL_SLOW_MS => {
                 Some(format!("by_ms must be at most {DRILL_SLOW_MS}"))
             }
             Self::Stutter { stall_ms, run_ms } if stall_ms.max(run_ms) > DRILL_SLOW_MS => {
@@ -81,12 +83,20 @@ pub(super) async fn inject(
             began.map_err(|reason| conflict("no_freezing", reason))?;
         }
         Fault::StuckWorkers => halt::block_workers(runtime, duration),
-        Fault::CutPeers if inside.cluster.is_none() => {
+        Fault::CutPeers | Fault::SlowDisk { .. } if inside.cluster.is_none() => {
             return Err(conflict("no_cluster", "this node has no peers".to_owned()));
         }
         Fault::CutPeers => holdfast_cluster::link::cut_off(duration),
         Fault::SlowStore { by_ms } => {
             store::trouble(runtime.as_ref(), StoreFault::Slow(Duration::from_millis(by_ms)), duration);
+        }
+        Fault::SlowDisk { by_ms } => {
+            holdfast_cluster::slow_down_disk(by_ms);
+            let expiry = runtime.sleep(duration);
+            runtime.spawn(Box::pin(async move {
+                expiry.await;
+                holdfast_cluster::slow_down_disk(0);
+            }));
         }
         Fault::SilentStore => store::trouble(runtime.as_ref(), StoreFault::Silent, duration),
         Fault::FullStore => store::trouble(runtime.as_ref(), StoreFault::Full, duration),
@@ -97,10 +107,11 @@ pub(super) async fn inject(
     Ok(())
 }
 
-/// Clears the clock, network, store and stutter faults early. A frozen node cannot receive this request.
+/// Clears the clock, network, disk, store and stutter faults early. A frozen node cannot receive this request.
 pub(super) fn clear_all(ops: &Ops) {
     clock::shift(0, Duration::ZERO);
     holdfast_cluster::link::cut_off(Duration::ZERO);
+    holdfast_cluster::slow_down_disk(0);
     store::end();
     halt::end_stutter();
     let end = &holdfast_metrics::cluster().drill_end;

@@ -26,6 +26,8 @@ const FIRST: u8 = 186;
 const WAIT: Wait = Wait::within(Duration::from_secs(480)).every(2_000);
 /// The time in which a total outage must page.
 const OUTAGE_SECONDS: u64 = 60;
+/// The time in which an alert must name a slow node.
+const SLOW_NODE_SECONDS: u64 = 120;
 /// The alerts of a healthy new cluster.
 const EXPECTED: [&str; 2] = ["HoldfastWatchdog", "HoldfastBackupMissing"];
 
@@ -36,6 +38,7 @@ enum Fault {
     DecisionLog,
     Learner,
     Voter,
+    SlowNode,
     Cassandra,
     Outage,
 }
@@ -48,7 +51,7 @@ pub struct Args {
     healthy: u64,
     /// Faults to inject, in order
     #[arg(long, value_enum, value_delimiter = ',')]
-    #[arg(default_value = "disk,edges,decision-log,learner,voter,cassandra,outage")]
+    #[arg(default_value = "disk,edges,decision-log,learner,voter,slow-node,cassandra,outage")]
     fault: Vec<Fault>,
     #[command(flatten)]
     program: Program,
@@ -160,7 +163,8 @@ impl Scene<'_> {
         } else {
             status.contains(alert) && status.contains(&detail) && is_served == (fault != Fault::Cassandra)
         };
-        let is_ok = is_reported && first.iter().all(|name| name == alert);
+        let is_in_time = fault != Fault::SlowNode || seconds <= SLOW_NODE_SECONDS;
+        let is_ok = is_reported && is_in_time && first.iter().all(|name| name == alert);
         self.repair(fault)?;
         WAIT.until("the alert to clear", || Ok((!firing()?.contains(alert)).then_some(())))?;
         ready::wait(self.cluster)?;
@@ -181,6 +185,13 @@ impl Scene<'_> {
                 let node = node.context("no node has this role")?;
                 node.kill()?;
                 ("HoldfastTargetDown", format!("cannot scrape {}", node.slot.name()))
+            }
+            Fault::SlowNode => {
+                let mut cluster = self.cluster.clone();
+                cluster.plan.key = Some(self.key.clone());
+                let fault = serde_json::json!({ "slow_store": { "by_ms": 300 } });
+                testbed::inject(&cluster, 2, &fault, Duration::from_secs(60))?;
+                ("HoldfastNodeSlow", "n2 has given up its shards".to_owned())
             }
             Fault::Edges => {
                 self.cluster.edges().try_for_each(|edge| edge.kill())?;
@@ -213,6 +224,7 @@ impl Scene<'_> {
     fn repair(&self, fault: Fault) -> Result<()> {
         match fault {
             Fault::Voter | Fault::Learner | Fault::Edges | Fault::Outage => self.cluster.up().map(drop),
+            Fault::SlowNode => Ok(()),
             Fault::Cassandra => self.servers.clear_faults(),
             Fault::DecisionLog => {
                 fs::remove_file(&self.log)?;

@@ -60,15 +60,25 @@ impl Cuts {
 
     /// Partitions a node, atomically replacing any previous partition.
     pub fn cut(&self, plan: &Plan, node: u8, from: &[From]) -> anyhow::Result<()> {
-        nft::run(&self.rules(plan, plan.slot(node)?, from))
+        nft::run(&self.rules(plan, plan.slot(node)?, from, "drop"))
     }
 
-    fn rules(&self, plan: &Plan, cut: NodeSlot, from: &[From]) -> String {
+    /// Like [`Self::cut`], but drops only a random share of the packets.
+    pub fn lose(&self, plan: &Plan, node: u8, from: &[From], percent: u8) -> anyhow::Result<()> {
+        nft::run(&self.rules(
+            plan,
+            plan.slot(node)?,
+            from,
+            &format!("numgen random mod 100 < {percent} drop"),
+        ))
+    }
+
+    fn rules(&self, plan: &Plan, cut: NodeSlot, from: &[From], action: &str) -> String {
         let mut rules = String::new();
         let mut drop_packets = |what: &str, ways: &[&str], ports: &str| {
             for way in ways {
                 // Writing to a String does not fail.
-                let _ = writeln!(rules, "    {what}tcp {way} {{ {ports} }} drop");
+                let _ = writeln!(rules, "    {what}tcp {way} {{ {ports} }} {action}");
             }
         };
         let opened = format!("ct mark {} ", cut.group());
@@ -141,7 +151,7 @@ mod tests {
         let plan =
             Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("expected free ports");
         let (table, cleanup) = ("t".to_owned(), Command::new("true").spawn().expect("`true` must start"));
-        let text = Cuts { table, cleanup }.rules(&plan, plan.nodes[1], from);
+        let text = Cuts { table, cleanup }.rules(&plan, plan.nodes[1], from, "drop");
         let port =
             |text: &str, slot: NodeSlot, word: &str| text.replace(&slot.peer().port().to_string(), word);
         let text = plan.slots().fold(text, |text, slot| port(&text, slot, &slot.name()));

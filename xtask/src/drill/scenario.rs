@@ -13,6 +13,24 @@ pub enum Scenario {
     KillLeader,
     /// SIGSTOP a node that owns sessions; resume the node after ten seconds
     Stop,
+    /// SIGSTOP a node for three of every five seconds
+    Flap,
+    /// Like flap; when the node has returned, SIGSTOP it for ten seconds
+    FlapThenHang,
+    /// SIGSTOP a node for four fifths of every half second
+    Stutter,
+    /// Block a node's worker threads, but not its heartbeat thread
+    Stuck,
+    /// Add 300 ms of store latency on one node
+    SlowNode,
+    /// Add 500 ms to each write of the leader's Raft log, while another node restarts
+    SlowDisk,
+    /// Drop a tenth of one node's packets
+    PacketLoss,
+    /// SIGSTOP one of three Cassandra servers for four fifths of every half second
+    SlowServer,
+    /// Add 300 ms of store latency on every node
+    SlowStore,
     /// SIGKILL two of five nodes within 100 ms
     TwoInARow,
     /// SIGKILL all nodes at once, then restart them
@@ -103,13 +121,13 @@ impl Scenario {
 
     pub fn setup(self) -> Setup {
         match self {
-            Self::CutPeers | Self::CutStore => Setup::Cuts,
+            Self::CutPeers | Self::CutStore | Self::PacketLoss => Setup::Cuts,
             Self::Silent => Setup::Silence,
             Self::AddressOwner | Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut => {
                 Setup::Address
             }
             Self::Crowd => Setup::Crowd,
-            Self::ZoneKill | Self::ZoneStop => Setup::Zone,
+            Self::ZoneKill | Self::ZoneStop | Self::SlowServer => Setup::Zone,
             Self::Wiped => Setup::Wiped,
             Self::TwoInARow => Setup::Five,
             Self::FullLoad => Setup::Load,

@@ -247,6 +247,15 @@ pub fn settle(mut plan: Plan, file: &Path) -> anyhow::Result<(Guard, String)> {
     Ok((guard, key))
 }
 
+/// Injects a fault through a node's drill API.
+pub fn inject(cluster: &Cluster, node: u8, fault: &serde_json::Value, lasts: Duration) -> anyhow::Result<()> {
+    let body = serde_json::json!({ "drill": NAME, "harm": fault, "for_ms": lasts.as_millis() }).to_string();
+    let client = holdfast_testkit::http::Client::new(cluster.plan.slot(node)?.ops());
+    let response = client.send("POST", "/v1/drill", (cluster.plan.key.as_deref(), Some(&body)))?;
+    ensure!(response.status == 204, "cannot inject {fault}: {} {}", response.status, response.body);
+    Ok(())
+}
+
 /// Uses the configured Cassandra cluster if there is one, and otherwise starts servers. They get the
 /// optimizing JIT compiler, as in production, if `until`, the time before the first measurement, is long
 /// enough for it to pay off.

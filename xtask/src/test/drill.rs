@@ -20,7 +20,7 @@ use crate::load::center::PASSWORD;
 
 /// The default scenarios: every scenario that a cluster of three nodes can survive.
 const ALL: &str = "noop,kill,kill-leader,freeze,cut-peers,cut-store,slow-store,full-store,clock,drain,rolling,\
-                   flood,custom,stuck,slow-node,stutter,flap";
+                   flood,custom,stuck,slow-disk,slow-node,stutter,flap";
 /// The interval at which dead nodes are restarted.
 const RESTART_INTERVAL: Duration = Duration::from_millis(500);
 

@@ -82,7 +82,15 @@ impl Drill<'_> {
         let from = now();
         eprintln!("--- {}, round {number}: {}", scenario.name(), describe(&victims));
         self.inject_fault(scenario, &victims).await?;
-        let window = scenario.lasts().max(self.args.window());
+        let mut window = scenario.lasts().max(self.args.window());
+        if scenario == Scenario::Flap {
+            self.recovered(scenario, window).await?;
+            self.inject_fault(Scenario::Freeze, &victims).await?;
+            window = Scenario::Freeze.lasts().max(self.args.window());
+        } else if scenario == Scenario::SlowDisk {
+            // Only a change of ownership writes to the Raft log.
+            self.inject_fault(Scenario::Drain, &victims).await?;
+        }
         let to = now() + u64::try_from(window.as_micros())?;
         let settled = self.recovered(scenario, window).await?;
         let steps = steps(self.nodes, &victims, from).await;

@@ -20,7 +20,7 @@ pub enum Scenario {
     KillTwo,
     /// Freeze a node for ten seconds
     Freeze,
-    /// Freeze a node for three of every five seconds, for half a minute
+    /// Freeze a node for three of every five seconds, for half a minute; when it has returned, for ten seconds
     Flap,
     /// Freeze a node for four fifths of every half second, for half a minute
     Stutter,
@@ -28,6 +28,8 @@ pub enum Scenario {
     Stuck,
     /// Add 300 ms of store latency on one node for half a minute
     SlowNode,
+    /// Add 500 ms to each write of the leader's Raft log for ten seconds, and drain it meanwhile
+    SlowDisk,
     /// Partition a node from its peers for ten seconds
     CutPeers,
     /// Partition a node from the store for ten seconds
@@ -88,7 +90,7 @@ impl Scenario {
     pub fn target_nodes(self) -> TargetNodes {
         match self {
             Self::Noop | Self::Custom => TargetNodes::Nobody,
-            Self::KillLeader => TargetNodes::Leader,
+            Self::KillLeader | Self::SlowDisk => TargetNodes::Leader,
             Self::KillTwo => TargetNodes::TwoOwners,
             Self::SlowStore | Self::FullStore => TargetNodes::All,
             Self::Rolling => TargetNodes::Each,
@@ -116,6 +118,7 @@ impl Scenario {
             Self::Stutter => json!({ "stutter": { "stall_ms": 400, "run_ms": 100 } }),
             Self::Stuck => json!("stuck_workers"),
             Self::SlowNode => json!({ "slow_store": { "by_ms": 300 } }),
+            Self::SlowDisk => json!({ "slow_disk": { "by_ms": 500 } }),
             Self::CutPeers => json!("cut_peers"),
             Self::CutStore => json!("silent_store"),
             Self::SlowStore => json!({ "slow_store": { "by_ms": STORE_DELAY_MS } }),
@@ -149,6 +152,7 @@ impl Scenario {
             | Self::Stutter
             | Self::Stuck
             | Self::SlowNode
+            | Self::SlowDisk
             | Self::CutPeers
             | Self::CutStore
             | Self::Drain

@@ -1,4 +1,4 @@
-//! Reads eviction proposals and joins from the node logs.
+//! Reads eviction proposals, withdrawals and joins from the node logs.
 
 use anyhow::Context as _;
 use holdfast_testkit::cluster::control::Cluster;
@@ -8,6 +8,8 @@ use super::window::UnixMicros;
 
 /// Logged when a node proposes to evict another.
 pub const EVICTION_PROPOSED: &str = "a node is to be deposed";
+/// Logged when a slow node gives up its shards.
+pub const WITHDREW: &str = "this node is slower than its peers; giving up its shards";
 /// Logged when a node joins as a new incarnation.
 pub const JOINED: &str = "this node has joined";
 
@@ -37,7 +39,7 @@ pub fn read(cluster: &Cluster) -> anyhow::Result<Vec<Entry>> {
 }
 
 fn entry(node: u8, line: &str) -> Option<Entry> {
-    if ![EVICTION_PROPOSED, JOINED].iter().any(|message| line.contains(message)) {
+    if ![EVICTION_PROPOSED, WITHDREW, JOINED].iter().any(|message| line.contains(message)) {
         return None;
     }
     let value: Value = serde_json::from_str(line).ok()?;

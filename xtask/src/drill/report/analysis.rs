@@ -5,7 +5,7 @@ use holdfast_drill_analysis::impact::{Fault, Impact, Victims};
 use super::long_pauses::LongPauses;
 use crate::drill::observe::cpu_pressure::CpuPressure;
 use crate::drill::observe::history::History;
-use crate::drill::observe::logs::{EVICTION_PROPOSED, Entry, JOINED};
+use crate::drill::observe::logs::{EVICTION_PROPOSED, Entry, JOINED, WITHDREW};
 use crate::drill::observe::window::{Span, UnixMicros, delayed_acks};
 use crate::drill::scene::round::Round;
 
@@ -39,7 +39,7 @@ impl RoundAnalysis {
             window: round.fault,
             victims: Victims::new(&round.victims, round.owners.all(), &round.homes),
             heartbeat_timeout_ms: round.suspect_after,
-            evictions: distinct_peers(&proposals),
+            evictions: distinct_peers(&proposals) + logged(WITHDREW).count(),
             rejoined: rejoin.is_some(),
             second_connections: round.second_connections,
         };

@@ -59,7 +59,11 @@ fn add_pauses(report: &mut Report, name: &str, impacts: &[&Impact]) {
         |count: fn(&Impact) -> usize| impacts.iter().map(|impact| count(impact)).sum::<usize>() as f64;
     let failed = total(|impact| impact.failures(Group::All).count());
     report.figure(format!("{name}: failed requests, total"), failed, "");
-    report.figure(format!("{name}: evictions proposed, total"), total(|impact| impact.fault.evictions), "");
+    report.figure(
+        format!("{name}: evictions proposed and withdrawals, total"),
+        total(|impact| impact.fault.evictions),
+        "",
+    );
 }
 
 /// Adds the breakdown of noticeable pauses.

@@ -29,6 +29,15 @@ impl Scene {
             | Scenario::AddressOwner
             | Scenario::AddressEdge => self.kill(round),
             Scenario::Stop | Scenario::AddressEdgeStop => self.stop(round),
+            Scenario::Flap
+            | Scenario::FlapThenHang
+            | Scenario::Stutter
+            | Scenario::Stuck
+            | Scenario::SlowNode
+            | Scenario::SlowDisk
+            | Scenario::PacketLoss => self.sicken(round),
+            Scenario::SlowServer => self.stall_server(round),
+            Scenario::SlowStore => self.slow_store(round),
             Scenario::ZoneKill => self.kill_zone(round),
             Scenario::ZoneStop => self.stop_zone(round),
             Scenario::StoreHangs => self.hang_store(round),

@@ -11,6 +11,7 @@ pub mod phases;
 mod poison;
 pub mod round;
 mod servers;
+mod sickness;
 pub mod side;
 mod upgrade;
 pub mod who;
@@ -32,6 +33,7 @@ use super::observe::owners::Owners;
 use super::observe::window::Span;
 use super::play::LoadProcess;
 use super::scenario::Scenario;
+use crate::report::Bound;
 use clock::{micros, unix};
 use round::Round;
 use side::Side;
@@ -127,6 +129,12 @@ impl Scene {
         round.fault.to = round.fault.to.max(at + micros(scenario.window(self.window)));
         self.let_pass(&round)?;
         probes.iter().try_for_each(|probes| probes.add_timers(&mut round))?;
+        if scenario.is_slowdown() || scenario == Scenario::SlowStore {
+            let owners = self.owners()?;
+            let moved =
+                owners.all().iter().zip(round.owners.all()).filter(|(now, before)| now != before).count();
+            round.fact("shards that moved", moved as f64, ("", Bound::Most(0.0)));
+        }
         let after = self.snapshots();
         round.phases = phases::phases(&snapshots, &after);
         round.new_terms = phases::term(&after).saturating_sub(phases::term(&snapshots));

@@ -70,7 +70,7 @@ impl Scene {
 
     /// Waits until the failed Cassandra server has received the writes that it missed, so that the next round
     /// starts with identical replicas.
-    fn caught_up(&self) -> anyhow::Result<()> {
+    pub(super) fn caught_up(&self) -> anyhow::Result<()> {
         let took = self.servers()?.caught_up()?;
         eprintln!("    the server caught up on missed writes after {:.1} s", took.as_secs_f64());
         Ok(())
@@ -87,7 +87,7 @@ impl Scene {
         Ok((victim, 1 + u8::try_from(round.number % nodes)?))
     }
 
-    fn servers(&self) -> anyhow::Result<&Servers> {
+    pub(super) fn servers(&self) -> anyhow::Result<&Servers> {
         self.servers.as_ref().context("this scenario requires that the drill start the Cassandra servers")
     }
 }

@@ -22,9 +22,15 @@ pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) ->
     };
     match scenario {
         Scenario::KillFollower | Scenario::ZoneKill => rotated(nodes_by_role(false), 1),
-        Scenario::KillLeader => rotated(nodes_by_role(true), 1),
+        Scenario::KillLeader | Scenario::SlowDisk => rotated(nodes_by_role(true), 1),
         Scenario::Silent
         | Scenario::Stop
+        | Scenario::Flap
+        | Scenario::FlapThenHang
+        | Scenario::Stutter
+        | Scenario::Stuck
+        | Scenario::SlowNode
+        | Scenario::PacketLoss
         | Scenario::ZoneStop
         | Scenario::CutPeers
         | Scenario::CutStore
@@ -44,6 +50,8 @@ pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) ->
         // kills the canary's owner.
         Scenario::AddRemove
         | Scenario::Busy
+        | Scenario::SlowServer
+        | Scenario::SlowStore
         | Scenario::StoreHangs
         | Scenario::Poison
         | Scenario::FullLoad => Vec::new(),
