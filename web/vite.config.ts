@@ -65,7 +65,7 @@ const codeSplitting = {
   groups: [
     {
       name: "shared",
-      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|macros|parts\/(Choose|suggestions|Tags|tint|FormDialog|Dialog))/,
+      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/(?!color)|src\/staff\/(?!describe|record|macros|customerName|deferral|parts\/(Choose|suggestions|Tags|tint|FormDialog|Dialog))/,
       minShareCount: 2,
     },
     { name: "macros", test: /src\/staff\/macros\//, minShareCount: 2 },
