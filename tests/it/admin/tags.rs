@@ -7,7 +7,15 @@ use crate::support::Agent;
 use crate::support::http::Answer;
 use crate::support::node::{Plan, center};
 
-const UNITS: &str = "[unit.bikes]\n[unit.boats]\n[tag.outage]\ntitle = 'Outage'\nunits = ['boats']\n";
+const UNITS: &str = "
+[unit.bikes]
+title = 'Bikes'
+[unit.boats]
+title = 'Boats'
+[tag.outage]
+title = 'Outage'
+units = ['boats']
+";
 
 async fn create(caller: &Agent, tag: Value) -> Answer {
     caller.request("POST", "/v1/tags").json(&tag).send().await
