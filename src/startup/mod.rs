@@ -136,7 +136,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let audit_log = start_audit_log(settings, &*router);
     let statistics = MaintenanceTask::new(router.journals());
     let finalizer = statistics.finalizer();
-    let jobs = [router.parked_copy_job(), router.absent_assignees_job()];
+    let jobs = [router.parked_copy_job(), router.absent_assignees_job(), Some(router.assignment_job())];
     jobs.into_iter().flatten().for_each(|job| router.maintain(job));
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));

@@ -5,8 +5,9 @@ use holdfast_api::acts::ACTS;
 use super::tree::{File, Tree, expect_none};
 
 /// Acts that only the server requests.
-const INTERNAL: [&str; 6] = [
+const INTERNAL: [&str; 7] = [
     "Answer",
+    "Assign",
     "AttachmentFailed",
     "AttachmentStored",
     "ReceiveChannelEvent",

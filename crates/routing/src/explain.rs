@@ -9,7 +9,6 @@ use holdfast_base::types::{AgentId, SessionId, Time};
 
 use super::agents::Member;
 use super::matching::Choice;
-use super::ranking::balances_load;
 use super::request::{ActiveTier, Waiting};
 use super::{Matchmaker, count};
 
@@ -69,7 +68,7 @@ impl Matchmaker {
             let cause = match waiting.check(member, exclusive) {
                 Err(cause) => cause,
                 Ok(_) if waiting.avoids(member) => Cause::Declined,
-                Ok(_) if balances_load(&self.center) && member.share() > chosen.share() => Cause::HigherLoad,
+                Ok(_) if self.balances_load() && member.share() > chosen.share() => Cause::HigherLoad,
                 Ok(_) => Cause::LowerLevels,
             };
             Skipped { agent: AgentId::clone(&member.id), cause }

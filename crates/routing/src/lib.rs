@@ -42,6 +42,8 @@ use self::wait_queue::WaitQueues;
 #[derive(Clone, Debug)]
 pub struct Matchmaker {
     center: Arc<Center>,
+    /// Whether it ranks as with `routing.balance_load`, whatever that is set to.
+    always_balances: bool,
     queues: WaitQueues,
     roster: Roster,
     proposals: Proposals,
@@ -60,6 +62,7 @@ impl Matchmaker {
     pub fn new(center: Arc<Center>) -> Self {
         Self {
             center,
+            always_balances: false,
             queues: WaitQueues::default(),
             roster: Roster::default(),
             proposals: Proposals::default(),
@@ -68,6 +71,16 @@ impl Matchmaker {
             ignored: BTreeSet::new(),
             newly_ignored: Vec::new(),
         }
+    }
+
+    /// The same matchmaker, which prefers the lowest share of capacity in use under any configuration.
+    #[must_use]
+    pub fn balancing_load(self) -> Self {
+        Self { always_balances: true, ..self }
+    }
+
+    fn balances_load(&self) -> bool {
+        self.always_balances || self.center.balances_load()
     }
 
     /// Applies a configuration to all agents and waiting requests. Passing the active one costs nothing.

@@ -92,7 +92,7 @@ impl Matchmaker {
             let tier = waiting.check(agent, Some(exclusive)).ok()?;
             return Some(Choice { agent, tier, runner_up: None, eligible: 1 });
         }
-        let mut ranking = Ranking::new(waiting, &self.center, now);
+        let mut ranking = Ranking::new(waiting, &self.center, self.balances_load(), now);
         let mut eligible = 0;
         self.eligible_agents(waiting).for_each(|(member, tier)| {
             eligible += 1;

@@ -42,10 +42,9 @@ pub(super) struct Ranking<'a> {
 }
 
 impl<'a> Ranking<'a> {
-    pub(super) fn new(waiting: &'a Waiting, center: &Center, now: Time) -> Self {
+    pub(super) fn new(waiting: &'a Waiting, center: &Center, balances_load: bool, now: Time) -> Self {
         let queue = center.queues.get(&waiting.request.queue);
         let skill_weight = queue.map_or(0, |queue| queue.skill_weight.cast_signed());
-        let balances_load = balances_load(center);
         Self { waiting, skill_weight, balances_load, now, idle: [None; 2], busy: [None; 2] }
     }
 
@@ -88,8 +87,4 @@ impl<'a> Ranking<'a> {
         let levels: i64 = required.iter().map(|(position, _)| i64::from(member.level_at(*position))).sum();
         time.0.cast_signed().saturating_sub(levels * self.skill_weight)
     }
-}
-
-pub(super) fn balances_load(center: &Center) -> bool {
-    center.balances_load()
 }

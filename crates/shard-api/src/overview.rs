@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Role, SessionId, Time};
+use holdfast_config::center::Center;
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::session::event::DeadlineKind;
 use holdfast_domain::session::{Phase, Session};
@@ -58,6 +59,12 @@ pub struct SessionOverview {
     #[peer(70)]
     #[show]
     pub channel: Option<String>,
+    /// The priority with which it was queued.
+    #[peer(61, default)]
+    pub priority: i32,
+    /// The tag that raised it.
+    #[peer(62, default)]
+    pub priority_tag: Option<String>,
 }
 
 /// An agent whose working day is open.
@@ -148,6 +155,9 @@ pub struct SessionFilter {
     /// The paging cursor: the id of the previous page's last conversation.
     #[peer(175)]
     pub after_session: Option<SessionId>,
+    /// Selects only those with a positive priority, the highest first.
+    #[peer(176, default)]
+    pub is_prioritized: bool,
 }
 
 impl SessionFilter {
@@ -157,6 +167,7 @@ impl SessionFilter {
         }
         line.waits.is_some()
             && (line.waits, Some(line.id)) > (self.after_time, self.after_session)
+            && (line.priority > 0 || !self.is_prioritized)
             && self.units.contains(&line.unit)
             && (self.queues.is_empty()
                 || line.queue.as_ref().is_some_and(|queue| self.queues.contains(queue)))
@@ -166,7 +177,8 @@ impl SessionFilter {
     #[must_use]
     pub fn select<'a>(&self, lines: impl Iterator<Item = &'a SessionOverview>) -> Vec<SessionOverview> {
         let mut found: Vec<&SessionOverview> = lines.filter(|line| self.matches(line)).collect();
-        found.sort_unstable_by_key(|line| (line.waits, line.id));
+        let rank = |line: &SessionOverview| self.is_prioritized.then_some(std::cmp::Reverse(line.priority));
+        found.sort_unstable_by_key(|line| (rank(line), line.waits, line.id));
         found.dedup_by_key(|line| line.id);
         found.into_iter().take(self.limit).cloned().collect()
     }
@@ -399,6 +411,24 @@ impl Overview {
         self.agents.binary_search_by(|line| line.agent.cmp(agent)).ok().map(|at| &self.agents[at])
     }
 
+    /// The Available people of each queue that has any, ordered by name. Whoever is away is not among them.
+    #[must_use]
+    pub fn available_by_queue(&self, center: &Center, now: Time) -> BTreeMap<String, Vec<AgentId>> {
+        let mut teams = BTreeMap::<String, Vec<AgentId>>::new();
+        for line in self.agents.iter().filter(|line| line.is_here && line.is_ready) {
+            for name in &line.queues {
+                if center
+                    .queues
+                    .get(name)
+                    .is_some_and(|queue| center.is_at_work(&line.agent, &queue.unit, now))
+                {
+                    teams.entry(name.clone()).or_default().push(line.agent.clone());
+                }
+            }
+        }
+        teams
+    }
+
     /// Whether the owner of this agent's journal did not respond.
     #[must_use]
     pub fn is_silent_about(&self, agent: &AgentId) -> bool {
@@ -440,6 +470,8 @@ impl SessionOverview {
             is_offline: session.phase() == Phase::Offline,
             overdue: session.overdue(),
             channel: session.channel().map(|channel| channel.name.clone()),
+            priority: session.queued_priority().0,
+            priority_tag: session.queued_priority().1.map(|it| it.tag.clone()),
         }
     }
 
@@ -450,6 +482,8 @@ impl SessionOverview {
             && self.nick.as_deref() == customer(session)
             && self.waits == session.waits_since().map(|(_, since)| since)
             && self.overdue == session.overdue()
+            && self.priority == session.queued_priority().0
+            && self.priority_tag.as_ref() == session.queued_priority().1.map(|it| &it.tag)
             && self.is_offline == (session.phase() == Phase::Offline)
     }
 }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use bytes::Bytes;
 use holdfast_base::types::{AgentId, SessionId, WorkbinId};
 
 use crate::background::MaintenanceJob;
@@ -45,6 +46,8 @@ pub struct Selection {
     pub team: Option<Vec<String>>,
     /// An agent who may not open their colleagues' workbins.
     pub reader: Option<AgentId>,
+    /// Selects one page of the conversations with a positive priority, the highest first.
+    pub is_prioritized: bool,
 }
 
 /// The numbers of rows in a [`UnitList`].
@@ -55,6 +58,8 @@ pub struct ListCounts {
     pub teams: BTreeMap<Option<String>, u32>,
     pub channels: BTreeMap<Option<String>, u32>,
     pub agents: BTreeMap<Option<AgentId>, u32>,
+    /// The rows with a positive priority and their values, the highest first.
+    pub prioritized: Vec<(SessionId, Bytes)>,
     /// Whether the list has more rows than are counted.
     pub is_partial: bool,
 }
@@ -105,6 +110,12 @@ pub trait ParkingLists {
 
     /// The job that shows the team what waits for an assignee who is absent in a new configuration.
     fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>>;
+
+    /// The job that assigns inbox conversations to Available agents.
+    fn assignment_job(&self) -> Arc<dyn MaintenanceJob>;
+
+    /// The overview of all nodes, collected once.
+    fn current_overview(&self) -> BoxFuture<Overview>;
 
     /// The job that completes [`UnitList::Parked`] after a migration.
     fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>>;

@@ -22,6 +22,9 @@ pub struct Staffing {
     /// Since when the customer of an open chat has been waiting.
     #[peer(140)]
     pub waiting_since: Option<holdfast_base::types::Time>,
+    /// Whether an agent can park it.
+    #[peer(141, default)]
+    pub can_be_parked: bool,
 }
 
 /// What staff need to know to write on a conversation's channel.
@@ -65,14 +68,19 @@ impl Staffing {
             consults: session.consults().to_vec(),
             channel: ChannelState::of(session),
             waiting_since: None,
+            can_be_parked: false,
         }
     }
 
-    /// The same with the customer's wait, which depends on the configuration.
+    /// The same with what depends on the configuration.
     #[must_use]
     pub fn with_wait(session: &Session, reader: &Reader, center: &holdfast_config::center::Center) -> Self {
         let service = center.services.get(session.service()).filter(|_| reader.level() != Level::Customer);
-        Self { waiting_since: service.and_then(|it| session.waiting_since(it)), ..Self::of(session, reader) }
+        Self {
+            waiting_since: service.and_then(|it| session.waiting_since(it)),
+            can_be_parked: service.is_some_and(|it| session.can_be_parked(center, it)),
+            ..Self::of(session, reader)
+        }
     }
 }
 

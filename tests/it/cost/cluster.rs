@@ -13,7 +13,9 @@ use holdfast_api::auth::creations::Bounds;
 use holdfast_api::auth::token::Signer;
 use holdfast_api::http::address::Proxies;
 use holdfast_base::types::{JournalId, Time};
-use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
+use holdfast_cluster::ownership::{
+    Addresses, Answer, Command, Join, Map, NodeName, Nonce, Reason, Shard, apply,
+};
 use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob};
 use holdfast_runtime::paused::Clock;
 use holdfast_runtime::{Runtime as _, mpsc, watch};
@@ -91,6 +93,13 @@ impl Cluster {
         self.clock.sleep(Duration::from_millis(millis)).await;
     }
 
+    /// Evicts the node that runs the maintenance jobs. It stops its work, and then joins again.
+    pub async fn evict_node_of_jobs(&self) {
+        let shard = Shard(holdfast_shard_api::place::shard_of_directory(SHARDS));
+        let incarnation = self.log.view().map.holding(shard).and_then(|it| it.owner).expect("an owner");
+        self.log.propose(Command::Evict { incarnation, reason: Reason::Silent }).await.expect("an eviction");
+    }
+
     pub async fn join(&mut self, level: u32) {
         let log = self.log.clone();
         let servers = self.servers.clone();
@@ -139,6 +148,7 @@ fn start_jobs(router: &dyn StaffRouter, directory: &TempDir, peers: IndexLinks) 
     let ports = Arc::new(Unaudited(statistics.finalizer()));
     router.maintain(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
     router.maintain(Arc::new(statistics));
+    router.maintain(router.assignment_job());
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let options = Options {
         directory: directory.path().join("search"),

@@ -105,6 +105,37 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
 }
 
 #[tokio::test]
+async fn a_snoozed_live_chat_continues_by_email() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let text = format!(
+        "{}[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n\
+         [service.live]\nunit = 'demo'\nqueue = 'support'\ninbox = true\nleave_message = false\n\
+         timers = {{ absent_after = '1s' }}\n",
+        center(),
+        smtp.port
+    );
+    let node = Plan::new().center(&text).start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    let customer =
+        Customer::create_with(&node, &json!({"service": "live", "text": "Where is my parcel?"})).await;
+    ann.accept(&mut desk, &customer.session).await;
+    let path = format!("/v1/sessions/{}", customer.session);
+    let act =
+        async |act: &str, body: Value| ann.request("POST", &format!("{path}/{act}")).json(&body).send().await;
+    let status = async || ann.request("GET", &path).send().await.good();
+    assert_eq!(status().await["can_snooze"], Value::Null);
+    assert_eq!(act("park", json!({})).await.code(), "not_async");
+
+    act("data", json!({"set": {"customer.email": "cleo@example.com"}})).await.good();
+    assert_eq!(status().await["can_snooze"], true);
+    act("park", json!({})).await.good();
+    assert_eq!(status().await["head"]["inbox"]["assignee"], "ann");
+    act("messages", json!({"id": "later", "text": "It arrives today."})).await.good();
+    assert!(smtp.first_message().await.contains("It arrives today."));
+}
+
+#[tokio::test]
 async fn a_held_reply_keeps_its_name_in_the_inbox_after_a_restart_and_without_the_customer() {
     let mut node = Node::start().await;
     let customer = abandoned(&node, json!({})).await;

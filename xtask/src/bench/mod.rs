@@ -40,6 +40,7 @@ Examples:
   cargo xtask bench peers --baseline old/holdfast
   cargo xtask bench conversations --baseline old/holdfast
   cargo xtask bench center --baseline old/holdfast
+  cargo xtask bench center --agents 10000 --open 100000
   cargo xtask bench sockets --count 9000
   cargo xtask bench reports --conversations 500000    # --again reuses the store
   cargo xtask bench floor --rounds 5"

@@ -213,7 +213,7 @@ errors! {
         "Wait for the open request, or end it first."
         "This colleague is already invited or taking part."
     NotAsync 409 "not_async" "The service is not asynchronous"
-        "Set `async = true` on the service to park or reopen its conversations."
+        "Set `async = true` on the service, or add the customer's email address before you park a live chat."
         "This conversation cannot be continued later."
     UnreadMessages 409 "unread_messages" "The customer has written, or an action has failed, since `after`"
         "Read the new events, then send the request with a new id and the latest `after`."

@@ -92,6 +92,9 @@ pub struct SessionStatus<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     waiting_since: Option<Moment>,
+    /// Present if an agent can snooze it; for staff only.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    can_snooze: bool,
     /// The session's record; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -148,6 +151,7 @@ impl<'a> SessionStatus<'a> {
             reply: summary.reply.as_ref().map(ReplyStatus::new),
             identity_hash: None,
             waiting_since: staffing.and_then(|staffing| staffing.waiting_since).map(Moment),
+            can_snooze: staffing.is_some_and(|staffing| staffing.can_be_parked),
             head: staff.then(|| RecordHead::new(session, &summary.head)),
         }
     }

@@ -201,6 +201,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Reply { text, rich, reply_to, .. } => same_reply(text, rich.as_deref(), *reply_to, event),
         Act::Note { text } => same_note(text, &[], event),
         Act::Mention { text, agents } => same_note(text, agents, event),
+        Act::Assign { agent, .. } => assigns(agent, kind),
         Act::Seen => matches!(kind, Kind::Seen(_)),
         Act::Disposition { code } => {
             matches!(kind, Kind::Disposition { code: stored } if masked || fold(code) == fold(stored))
@@ -255,6 +256,10 @@ fn same_content(act: &Act, event: &Event) -> bool {
         | Act::AttachmentStored(_)
         | Act::AttachmentFailed(_) => true,
     }
+}
+
+fn assigns(agent: &AgentId, kind: &EventKind) -> bool {
+    matches!(kind, EventKind::InboxChanged(changed) if changed.assignee.as_ref() == Some(agent))
 }
 
 fn same_action(command: &ActionCommand, stored: &ActionEvent, masked: bool) -> bool {

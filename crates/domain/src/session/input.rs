@@ -201,6 +201,10 @@ pub enum Act {
     /// Sends a notice to the customer, unless a colleague has replied since `after`.
     #[peer(134)]
     GuardedNotice { #[peer(18)] notice: Notice },
+    /// The assignment job gives an open conversation to an agent, unless its assignee or queue has changed after
+    /// the event `listed`.
+    #[peer(135)]
+    Assign { #[peer(135)] agent: AgentId, #[peer(136)] listed: Seq },
     /// The file for this message is on its way, or no longer is. It causes no event.
     #[peer(210)]
     Upload { #[peer(210)] message: MessageId, #[peer(211)] is_running: bool },

@@ -8,6 +8,7 @@
 //! | [`amendments`] | The final text of messages that were edited or deleted |
 //! | [`redaction`] | Removes text from stored events |
 //! | [`forward`] | How a forward quotes messages and files |
+//! | [`language`] | The customer's language |
 //! | [`links`] | Which links a bot must not label |
 //! | `properties` | What other modules need to know about each kind of act and event |
 //! | `sanitize` | Normalizes, validates and masks an act |
@@ -40,11 +41,13 @@ mod follow_up;
 pub mod forward;
 pub mod idempotency;
 pub mod input;
+pub mod language;
 pub mod links;
 pub mod lookup;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
 pub mod redaction;
+pub mod reference;
 pub mod rejection;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod rules;
@@ -61,7 +64,7 @@ mod waiting;
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
 pub use decide::presence::LastSeen;
 pub use decide::presence::{Presence, UPLOAD_REPORT_EVERY};
-pub use decide::routing::request::requirements;
+pub use decide::routing::request::{queue_tiers, requirements};
 pub use effects::{ActionRequest, Effect, OutboundId, PendingEffect, outbound};
 pub use follow_up::{FollowUp, FollowUpReason, Recipient};
 pub use rejection::Rejection;
@@ -78,7 +81,7 @@ pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,
 };
-pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session};
+pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session, shortened};
 pub use view::{Level, Reader};
 pub use waiting::history::{PersonsAnswer, WaitHistory};
 pub use waiting::return_wait;

@@ -97,6 +97,7 @@ impl Act {
             | Self::Consult(_)
             | Self::EndConsult { .. }
             | Self::Park(_)
+            | Self::Assign { .. }
             | Self::StartOnChannel(_)
             | Self::Correct(Correction::Reopen { .. } | Correction::Link(_) | Correction::Merge(_))
             | Self::Transfer { .. } => (AfterClose::Rejected, None),
@@ -104,6 +105,9 @@ impl Act {
         ActProperties { after_close, rate_limit }
     }
 }
+
+/// The userdata from which the head takes the language.
+const LANGUAGE_KEYS: [&str; 3] = ["customer.language", "system.language", "system.locale"];
 
 impl EventKind {
     /// What the event means outside the session's state.
@@ -147,8 +151,9 @@ impl EventKind {
             }
             Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),
             Self::Notice(_) | Self::AttachmentPending(_) => (false, Some(TextField::Notice)),
-            Self::Data { set, .. } => (
-                set.contains_key(super::email::FORWARDED_TO),
+            Self::Data { set, removed } => (
+                set.contains_key(super::email::FORWARDED_TO)
+                    || set.keys().chain(removed).any(|key| LANGUAGE_KEYS.contains(&key.as_str())),
                 Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))),
             ),
             Self::Note { mentions, .. } => (!mentions.is_empty(), Some(TextField::Note)),

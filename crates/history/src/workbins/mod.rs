@@ -4,6 +4,7 @@
 mod backlog;
 mod copy;
 mod hints;
+mod open_rows;
 mod unit_lists;
 
 use std::collections::BTreeMap;
@@ -24,6 +25,7 @@ use holdfast_store::rows::{Mutation, ReadError, Rows};
 use parking_lot::Mutex;
 
 pub use self::hints::Hint;
+pub use self::open_rows::{OpenRow, OpenRows, Placement};
 use crate::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use crate::recent_reads::RecentReads;
 

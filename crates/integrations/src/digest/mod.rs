@@ -230,6 +230,10 @@ impl DigestJob {
         let mut digests = follower.pending.digests(&center, runtime.now());
         // A digest that is not sent stays due.
         digests.retain(|digest| !settings.is_quiet(&digest.to, runtime.now()));
+        if digests.iter().any(Digest::has_team_work) {
+            let teams = router.current_overview().await.available_by_queue(&center, runtime.now());
+            digests.retain_mut(|digest| digest.leave_to_shift(&center, &teams));
+        }
         let mut sends = Vec::new();
         follower.store(&*rows, lease).await;
         for digest in &digests {

@@ -66,6 +66,31 @@ pub struct Digest {
     pub is_overdue: bool,
 }
 
+impl Digest {
+    /// Whether it tells an agent of unattended work.
+    pub(super) fn has_team_work(&self) -> bool {
+        self.to.agent().is_some()
+            && self.counts.keys().any(|(_, why)| matches!(why, Reason::Unattended { .. }))
+    }
+
+    /// Omits the unattended work of queues in which only others are Available, and returns whether anything
+    /// remains. `available` lists each queue's agents in order.
+    pub(super) fn leave_to_shift(
+        &mut self,
+        center: &Center,
+        available: &BTreeMap<String, Vec<AgentId>>,
+    ) -> bool {
+        let Some(agent) = self.to.agent() else { return true };
+        self.counts.retain(|(unit, reason), _| {
+            let Reason::Unattended { queue, assignee } = reason else { return true };
+            let team =
+                center.team_queue(unit, queue.as_deref(), assignee.as_ref()).and_then(|it| available.get(it));
+            assignee.as_ref() == Some(agent) || team.is_none_or(|team| team.binary_search(agent).is_ok())
+        });
+        !self.counts.is_empty()
+    }
+}
+
 /// Recent work that nobody has dealt with.
 #[derive(Default)]
 pub struct Pending {

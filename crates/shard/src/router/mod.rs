@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `cluster`, [`single_node`] | The routers of a process in a cluster, and of a node that owns every shard |
 //! | `staff` | The staff operations that any node can serve without asking a shard's owner |
+//! | `assignment` | The job that gives inbox conversations to Available agents |
 //! | `background` | Reads whole journals for background consumers; erases journals |
 //! | `inbound` | Delivers a messaging provider's event to its conversation |
 //! | `overviews` | Collects the open conversations of the other nodes |
@@ -18,6 +19,7 @@
 
 mod absent_assignees;
 mod accounts;
+mod assignment;
 mod background;
 mod cluster;
 pub mod edge;
@@ -37,7 +39,7 @@ mod streams;
 
 pub use cluster::{CenterSource, ClusterRouter};
 pub use frames::{StreamFrame, StreamOpen};
-pub(crate) use overviews::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, other_overviews};
+pub(crate) use overviews::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, all_overviews};
 pub use owner_search::OwnerSearch;
 pub use remote::PeerShards;
 pub use server::PeerServer;

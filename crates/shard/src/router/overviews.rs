@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_shard_api::nodes::{Method, Owner};
 use holdfast_shard_api::overview::Overview;
-use holdfast_shard_api::request::Response;
+use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::wire::Answer;
 use parking_lot::Mutex;
 
@@ -42,6 +42,13 @@ impl EncodedOverview {
         let encode = || Answer(Ok(Response::Overview(Box::new(services.overviews.here())))).encode();
         cached.get_or_insert_with(|| (now, expiries, encode())).2.clone()
     }
+}
+
+/// The overview of all nodes. `search` is `None` on a single node.
+pub async fn all_overviews(services: &NodeServices, search: Option<&OwnerSearch>) -> Overview {
+    let here = services.overviews.here();
+    let Some(search) = search else { return here };
+    here.with(other_overviews(search, &Request::Overview.encode()).await).in_order()
 }
 
 /// Sends the request to every other node, and names the shards of those that do not respond.

@@ -27,10 +27,12 @@ use holdfast_shard_api::{
 };
 use holdfast_store::contacts::ContactReader;
 
+use super::OwnerSearch;
 use super::absent_assignees::AbsentAssignees;
+use super::assignment::AssignmentJob;
 use super::background::{NodeEraser, NodeSource};
+use super::overviews::{all_overviews, other_overviews};
 use super::parked_copy::ParkedCopy;
-use super::{OwnerSearch, other_overviews};
 use crate::services::NodeServices;
 
 /// Sends a request to the node that owns the request's shard.
@@ -279,6 +281,15 @@ for_node_routers!(impl ParkingLists for Router {
 
     fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
         Some(Arc::new(AbsentAssignees(Arc::new(self.services().clone()))))
+    }
+
+    fn assignment_job(&self) -> Arc<dyn MaintenanceJob> {
+        Arc::new(AssignmentJob { services: Arc::new(self.services().clone()), search: self.cluster() })
+    }
+
+    fn current_overview(&self) -> BoxFuture<Overview> {
+        let (services, search) = (self.services().clone(), self.cluster());
+        Box::pin(async move { all_overviews(&services, search.as_ref()).await })
     }
 
     fn has_parked_lists(&self) -> BoxFuture<Result<bool, RequestError>> {

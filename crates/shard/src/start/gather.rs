@@ -2,9 +2,7 @@
 //! subscriber. A node that does not respond in time is listed as missing, and is polled again in the next
 //! round.
 
-use holdfast_shard_api::request::Request;
-
-use crate::router::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, OwnerSearch, other_overviews};
+use crate::router::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, OwnerSearch, all_overviews};
 use crate::services::NodeServices;
 
 /// Refreshes this node's overview while it has a subscriber. `search` reaches the other nodes, and is `None`
@@ -19,10 +17,7 @@ pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) 
                 // Another node's cache may still hold an erased name.
                 services.runtime.sleep(OVERVIEW_CACHED_FOR).await;
             }
-            let mut all = services.overviews.here();
-            if let Some(search) = &search {
-                all = all.with(other_overviews(search, &Request::Overview.encode()).await).in_order();
-            }
+            let all = all_overviews(&services, search.as_ref()).await;
             (services.runtime.now(), all)
         };
         services.overviews.refresh(collect).await;

@@ -79,6 +79,26 @@ async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_
     assert!(email_to(&smtp, "ben").await.contains("Ungelesene"));
 }
 
+#[tokio::test]
+async fn unattended_work_reaches_signed_out_agents_only_when_no_colleague_is_available() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    let customer = Customer::create(&node, "care").await;
+    ann.accept(&mut desk, &customer.session).await;
+    let note = json!({"text": "Look", "mentions": ["sue"]});
+    for (act, body) in [("park", json!({})), ("transfer", json!({"queue": "sales"})), ("notes", note)] {
+        let path = format!("/v1/sessions/{}/{act}", customer.session);
+        ann.request("POST", &path).json(&body).send().await.good();
+    }
+    // Ben's digest would have been sent no later than this one.
+    email_to(&smtp, "sue").await;
+    assert!(!smtp.commands().contains("ben@"), "Ann is available");
+    ann.request("POST", "/v1/sign-out").send().await;
+    assert!(email_to(&smtp, "ben").await.contains("Sales): 1"));
+}
+
 fn parsed(text: &str) -> Center {
     parse(&[Source { name: "center.toml", text }]).expect("a valid configuration")
 }

@@ -1,6 +1,7 @@
 //! The lists of the team inbox are complete, private and cheap.
 
 mod absence;
+mod assignment;
 mod backlog;
 mod overview;
 mod preferences;
@@ -180,6 +181,30 @@ async fn a_team_reader_finds_a_colleagues_record_but_does_not_export_it() {
         let path = format!("/v1/records{query}");
         let (status, body) = attempt(&cluster.nodes[1].staff, &path, &token, Value::Null).await;
         assert_eq!((status, body.contains(&session)), (200, is_shown), "{path}: {body}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_newest_of_1000_conversations_is_first_while_it_has_a_priority() {
+    let cluster = Cluster::with_team(20).await;
+    let tables = team_center(20).replace("[unit.other]", "[tag.vip]\npriority = 20\n[unit.other]");
+    cluster.nodes[0].router.apply_center(2, tables).await.expect("a valid configuration");
+    let size = backlog::Size { open: 1_000, completed: 0, agents: 20, days: 10 };
+    backlog::fill(&*cluster.store.inner, size, cluster.clock.now()).await;
+    let staff = &cluster.nodes[0].staff;
+    let body = json!({"service": "team", "text": "Hello"});
+    let session = text(&call(&cluster.nodes[0].public, "/v1/sessions", "", body).await["session"]);
+    cluster.pass(600_000).await;
+    let a0 = cluster.token_of("a0").await;
+    call(staff, &format!("/v1/sessions/{session}/pull"), &a0, json!({})).await;
+    for (change, is_first) in [("add", true), ("remove", false)] {
+        call(staff, &format!("/v1/sessions/{session}/tags"), KEY, json!({change: ["vip"]})).await;
+        cluster.pass(10_000).await;
+        for view in ["open", "mine&agent=a0"] {
+            let page = cluster.get(&format!("/v1/inbox?view={view}&order=priority")).await;
+            assert_eq!(page["entries"][0]["session"] == session, is_first, "{view}");
+        }
+        assert_eq!(cluster.inbox_view(KEY, "open&limit=50").await.len(), 1_001);
     }
 }
 

@@ -1,6 +1,7 @@
 //! `bench center`: measures a node's resource usage per desk (an agent's open web page) as the number of
 //! agents grows. The workload and the numbers of queues and supervisors grow in proportion.
 
+mod assignment;
 pub mod desks;
 mod requests;
 mod work;
@@ -43,6 +44,9 @@ pub struct Args {
     /// of the binary's release
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
+    /// Instead measure what automatic assignment adds, with this many open conversations in the inbox
+    #[arg(long, conflicts_with = "baseline")]
+    open: Option<usize>,
 }
 
 /// Measures one binary with one number of agents.
@@ -64,6 +68,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         for &agents in &args.agents {
             let mut run =
                 Run { report: &mut report, agents, is_baseline, phase: Duration::from_secs(args.seconds) };
+            if let Some(open) = args.open {
+                run.measure_assignment(open)?;
+                continue;
+            }
             match (run.measure(&binary), smallest) {
                 (Ok(per_desk), None) => smallest = Some(per_desk),
                 (Ok(per_desk), Some(smallest)) => run.compare(per_desk, smallest),

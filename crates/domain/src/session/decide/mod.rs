@@ -12,12 +12,14 @@ mod deferral;
 mod erasure;
 mod follow_up;
 mod inbox;
+mod language;
 mod messaging;
 #[cfg(feature = "next")]
 mod next;
 pub(super) mod outcome;
 mod park;
 pub(super) mod presence;
+mod priority;
 mod pull;
 pub(super) mod routing;
 mod settle;
@@ -320,6 +322,7 @@ impl Session {
             Act::EndConsult { consult } => builder.cancel_consult(caller, *consult)?,
             Act::Pull(pull) => builder.pull(caller, pull)?,
             Act::Park(park) => builder.park(caller, park, request.after)?,
+            Act::Assign { agent, listed } => builder.assign_by_job(caller, agent, *listed)?,
             Act::Tags(change) => builder.change_tags(caller, change)?,
             Act::AddDeliveryTarget(target) => builder.add_device(caller, target)?,
             Act::Resend { seq } => builder.resend(caller, *seq)?,
@@ -483,6 +486,7 @@ impl<'a> DecisionBuilder<'a> {
     fn finish(mut self) -> Decision {
         self.add_webhooks_if_created();
         self.fail_excess_attachments();
+        self.store_language(self.state.detect_language(&self.drafts, self.rules));
         self.settle_with_rules();
         let Self { drafts, receipt, template_failures, .. } = self;
         Decision { drafts, receipt, template_failures, ..Decision::default() }

@@ -1,13 +1,13 @@
 //! Parking a conversation, and who may resume it. `wake` brings it back.
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinId};
-use holdfast_config::center::{PARK_FOR_MAX, Service};
+use holdfast_config::center::{Center, PARK_FOR_MAX, Service};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
-    Actor, ConcludeReason, EventKind, InboxReason, LeaveReason, OfferEnd, Park, Parked,
+    Actor, ConcludeReason, EventKind, InboxReason, LeaveReason, OfferEnd, Park, Parked, TargetKind,
 };
-use crate::session::{DecisionContext, Parking, Present, Rejection, Session};
+use crate::session::{DecisionContext, Deferral, Parking, Phase, Present, Rejection, Session};
 
 impl Session {
     /// By how many conversations an agent may exceed their capacity to resume this one. `None` unless it is
@@ -24,6 +24,22 @@ impl Session {
         }
         let own = rules.center.agents.get(agent).filter(|_| parking.agent() == Some(agent));
         Some(Ok(own.map_or(0, |own| own.resume_allowance)))
+    }
+
+    /// Whether an agent can park it. With the inbox that includes a live chat whose customer gets a later reply.
+    #[must_use]
+    pub fn can_be_parked(&self, center: &Center, service: &Service) -> bool {
+        let is_reachable = || self.channel().is_some() || self.is_reachable_later(center, service);
+        self.phase == Phase::Online
+            && (self.is_asynchronous(service) || center.features(service).inbox && is_reachable())
+    }
+
+    /// Whether a web customer can be emailed, has a push device, or has a signed identity to return with.
+    fn is_reachable_later(&self, center: &Center, service: &Service) -> bool {
+        let can_email = center.can_email(self.service()) && !center.lacks_resume_links(service);
+        can_email && self.may_email_customer()
+            || self.targets().any(|state| state.target.kind == TargetKind::Push)
+            || self.init.as_ref().is_some_and(|init| init.identity.is_some())
     }
 
     /// Whether this party stays in the conversation however long it is away.
@@ -51,13 +67,15 @@ impl DecisionBuilder<'_> {
         if !caller.agent.is_some_and(has_access) {
             self.assignment_for(caller)?;
         }
-        if !self.state.is_asynchronous(self.rules.service) && !self.state.is_bound_for_inbox(self.rules) {
+        let snoozes = self.state.inbox().is_some() || caller.agent.is_some_and(|it| self.works_in_inbox(it));
+        let is_live =
+            !self.state.is_asynchronous(self.rules.service) && !self.state.is_bound_for_inbox(self.rules);
+        if is_live && !(snoozes && self.state.can_be_parked(self.rules.center, self.rules.service)) {
             return Err(Rejection::NotAsync);
         }
         if !self.state.has_customer() {
             return Err(Rejection::NoParty);
         }
-        let snoozes = self.state.inbox().is_some() || caller.agent.is_some_and(|it| self.works_in_inbox(it));
         let assignee = if snoozes { self.assignee_while_snoozed(caller, park)? } else { None };
         let workbin = if snoozes && park.workbin.is_none() {
             assignee.clone().map(WorkbinId::Agent).filter(|workbin| self.is_usable(workbin))
@@ -72,6 +90,9 @@ impl DecisionBuilder<'_> {
         self.park_as(&caller.by, Parked { workbin, due, on_due: park.on_due });
         if let Some(text) = park.note.clone() {
             self.push(caller.by.clone(), caller.staff_audience(), EventKind::note(text));
+        }
+        if is_live {
+            self.mark_deferred(Deferral::Reply);
         }
         if self.state.inbox().is_none() {
             self.release_staff(caller);

@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 
 pub(super) use self::normalize::{canonical_arguments, storable};
 use crate::session::content::Rich;
+use crate::session::event::Correction::{LateTags, Link, LinkCopy, Merge};
 use crate::session::event::{ActionCommand, Consult, Correction, Notice, Park, SessionInit};
 use crate::session::input::{Act, BotAct};
 
@@ -124,6 +125,7 @@ impl Act {
             | Self::ResolveFollowUp(_)
             | Self::StopForErasure
             | Self::Seen
+            | Self::Assign { agent: _, listed: _ }
             | Self::Typing { preview: None, on: _ }
             | Self::Upload { message: _, is_running: _ }
             | Self::Redact { redaction: _, audience: _ }
@@ -137,8 +139,7 @@ impl Act {
             | Self::EndConsult { consult: _ }
             | Self::Pull(_)
             | Self::Tags(_)
-            | Self::Correct(Correction::LinkCopy { copy: _ })
-            | Self::Correct(Correction::LateTags(_) | Correction::Link(_) | Correction::Merge(_))
+            | Self::Correct(LinkCopy { copy: _ } | LateTags(_) | Link(_) | Merge(_))
             | Self::RemoveFile { file: _ } => {}
         }
     }

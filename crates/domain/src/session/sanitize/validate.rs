@@ -7,6 +7,7 @@ use holdfast_base::limits;
 
 use crate::session::Rejection;
 use crate::session::content::Rich;
+use crate::session::event::ActionCommand::Run;
 use crate::session::event::{
     ActionCommand, Actor, Consult, Correction, Notice, Park, SessionInit, TAGS_MAX, TagChange,
 };
@@ -110,9 +111,7 @@ impl Sizes {
                 self.start_on_channel(start)
             }
             Act::AttachmentStored(stored) => self.name("name", &stored.name, limits::NAME_CHARS),
-            Act::Action(ActionCommand::Run { action, arguments }) => {
-                self.action("arguments", &[action, arguments])
-            }
+            Act::Action(Run { action, arguments }) => self.action("arguments", &[action, arguments]),
             Act::Action(ActionCommand::Report { result, .. }) => self.action("result", &[result]),
             Act::Action(_)
             | Act::RemoveDeliveryTarget(_)
@@ -124,6 +123,7 @@ impl Sizes {
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
             | Act::Seen
+            | Act::Assign { .. }
             | Act::Leave { .. }
             | Act::Remove { .. }
             | Act::Close

@@ -176,7 +176,7 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
     ]
 }
 
-fn inbox_acts() -> [(&'static str, Act); 6] {
+fn inbox_acts() -> [(&'static str, Act); 7] {
     let text = || "called".to_owned();
     [
         (
@@ -193,6 +193,7 @@ fn inbox_acts() -> [(&'static str, Act); 6] {
         ("mention", Act::Mention { text: text(), agents: vec![ann()] }),
         ("dismiss", Act::Dismiss { disposition: Some("solved".into()), note: Some(text()), is_spam: true }),
         ("seen", Act::Seen),
+        ("assign", Act::Assign { agent: ann(), listed: Seq(9) }),
         ("upload", Act::Upload { message: MessageId("m".into()), is_running: true }),
         ("guarded-notice", Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) }),
     ]

@@ -200,9 +200,7 @@ impl PeerRights {
             | Act::Leave { .. }
             | Act::Close => customer(principal),
             Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(principal),
-            Act::RemoveDeliveryTarget(it) if matches!(it.kind, TargetKind::Push | TargetKind::Email) => {
-                customer(principal)
-            }
+            Act::RemoveDeliveryTarget(it) if is_notification(it.kind) => customer(principal),
             Act::Create { .. }
             | Act::Join { .. }
             | Act::Remove { .. }
@@ -216,6 +214,7 @@ impl PeerRights {
             | Act::Correct(_)
             | Act::Action(_)
             | Act::Seen
+            | Act::Assign { .. }
             | Act::Upload { .. }
             | Act::GuardedNotice { .. }
             | Act::Disposition { .. }
@@ -250,6 +249,10 @@ fn customer(principal: &Principal) -> Result<(), Denied> {
     } else {
         Err(Denied("who"))
     }
+}
+
+const fn is_notification(kind: TargetKind) -> bool {
+    matches!(kind, TargetKind::Push | TargetKind::Email)
 }
 
 fn is_unprivileged(principal: &Principal) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Audience, SessionId};
+use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
@@ -140,6 +140,29 @@ impl DecisionBuilder<'_> {
             None
         };
         self.assign_in_inbox(caller.by_name(), assignee, InboxReason::Assigned);
+        Ok(())
+    }
+
+    /// Decides [`Act::Assign`]. It replaces an assignee only while the conversation waits, and is no transfer.
+    pub(in crate::session::decide) fn assign_by_job(
+        &mut self,
+        caller: &Caller<'_>,
+        agent: &AgentId,
+        listed: Seq,
+    ) -> Result<(), Rejection> {
+        if caller.by != Actor::System {
+            return Err(Rejection::NotAllowed);
+        }
+        let is_free = self.state.inbox().is_some_and(|inbox| {
+            inbox.open.is_some()
+                && inbox.assigned.seq <= listed
+                && (inbox.assignee.is_none() || inbox.wait.is_some())
+        });
+        if !is_free || self.state.completion().is_some() {
+            return Err(Rejection::AlreadyAssigned);
+        }
+        self.require_team_member(agent)?;
+        self.assign_in_inbox(Actor::System, Some(agent.clone()), InboxReason::Assigned);
         Ok(())
     }
 

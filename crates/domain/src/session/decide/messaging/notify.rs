@@ -166,7 +166,7 @@ impl Session {
         Self::reply_address(&self.data, &self.init.as_ref()?.contact)
     }
 
-    /// The first usable address, preferring userdata because it is newer than the contact attributes.
+    /// The first usable address, preferring what the customer gave most recently to what was signed.
     #[must_use]
     pub fn reply_address<'a>(
         data: &'a BTreeMap<String, String>,
@@ -177,6 +177,7 @@ impl Session {
             data.get("customer.mail"),
             contact.get("email"),
             contact.get("mail"),
+            data.get(crate::contact::signed::EMAIL),
         ];
         let mut addresses = given.into_iter().flatten().map(|address| email::unwrapped(address));
         let address = addresses.find(|address| email::is_recipient(address) && !is_placeholder(address));

@@ -13,8 +13,14 @@ use crate::session::{DecisionContext, Phase, Session};
 /// The weight and tiers of a service's conversations in a queue, without a step's overrides.
 #[must_use]
 pub fn requirements(center: &Center, service: &Service, queue: &str) -> Requirements {
-    let tiers = center.queues.get(queue).map(|configured| TierRules::of(configured).tiers(queue));
-    Requirements { weight: service.weight.unwrap_or(1), prefer: None, tiers: tiers.unwrap_or_default() }
+    let weight = service.weight.unwrap_or(1);
+    Requirements { weight, tiers: queue_tiers(center, queue), ..Requirements::default() }
+}
+
+/// The tiers that follow from a queue's skills and overflow.
+#[must_use]
+pub fn queue_tiers(center: &Center, queue: &str) -> Vec<Tier> {
+    center.queues.get(queue).map(|configured| TierRules::of(configured).tiers(queue)).unwrap_or_default()
 }
 
 /// The configuration keys that determine the tiers.
@@ -90,7 +96,7 @@ impl Session {
 
 impl<'a> DecisionBuilder<'a> {
     /// The `Queued` event with the complete routing request. `prefer` overrides the agent whom `prefer_for`
-    /// would select.
+    /// would select. `priority` is the queue's or step's, to which it adds the tag's.
     pub(crate) fn queued(
         &mut self,
         queue: String,
@@ -109,6 +115,8 @@ impl<'a> DecisionBuilder<'a> {
             request.tiers = rules.tiers(&queue);
         }
         request.prefer = self.preference(&queue, prefer.or_else(|| self.configured_preference(&queue)));
+        request.tag_priority = self.state.tag_priority(self.rules.center);
+        let priority = priority.saturating_add(request.tag_priority.as_ref().map_or(0, |it| it.priority));
         let requirements = (request != Requirements::default()).then(|| Box::new(request));
         EventKind::Queued { queue, priority, since, requirements }
     }

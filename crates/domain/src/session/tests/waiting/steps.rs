@@ -23,7 +23,7 @@ steps! {
     Absent: 2, CompleteLater: 4, Undo: 3, Reopen: 2, MergeIn: 2, MergeAway: 1, WholeEmail: 5,
     // Programs.
     BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
-    BotProposes: 1, Action: 6,
+    BotProposes: 1, Action: 6, Assign: 2,
     // The provider and the cluster.
     Deliver: 8, Fail: 3, FailLate: 3, FailEarlier: 3, HoursChange: 1, Takeover: 2,
     Delay: 2, FailMerged: 2, AnswerElsewhere: 2, Restore: 1,
@@ -44,6 +44,7 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         Act::Retract { .. } => Step::Cancel,
         Act::Resend { .. } => Step::Resend,
         Act::Transfer { .. } => Step::Transfer,
+        Act::Assign { .. } => Step::Assign,
         Act::Park(_) => Step::Snooze,
         Act::Conclude { .. } => Step::Complete,
         Act::Correct(Correction::Complete { .. }) => Step::CompleteLater,

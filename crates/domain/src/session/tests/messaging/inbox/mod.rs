@@ -1,15 +1,16 @@
 //! Examples of the team inbox. `invariants` checks random histories.
 
 mod invariants;
+mod priority;
 
-use holdfast_base::types::AgentId;
+use holdfast_base::types::{AgentId, PartyId};
 use holdfast_config::center::Agent;
 
 use super::sending::{customer_writes, init_on, with_channels};
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::session::tests::Play;
-use crate::session::{Inbox, Phase};
+use crate::session::{Inbox, Phase, Session};
 
 fn with_inbox(steps: &str) -> Play {
     let mut play = with_channels(steps);
@@ -125,6 +126,68 @@ fn the_earliest_staff_party_makes_room_for_a_33rd() {
     }
     assert_eq!((play.output.as_str(), play.session.parties().count()), ("", 32));
     assert_eq!((assignee(&play), play.session.party_of(&AgentId("eve".into()))), (Some("eve"), None));
+}
+
+#[test]
+fn the_job_assigns_only_what_is_unchanged_and_waits() {
+    let assign = |play: &mut Play, by, agent: &str, listed| {
+        play.ask(by, Act::Assign { agent: AgentId(agent.into()), listed });
+        assignee(play).map(str::to_owned)
+    };
+    let mut play = with_inbox("");
+    customer_writes(&mut play, "wa");
+    let (listed, wait) = (inbox(&play).assigned.seq, inbox(&play).wait);
+    assert_eq!(assign(&mut play, Actor::Staff(AgentId("sam".into())), "adam", listed), None);
+    assert_eq!(assign(&mut play, Actor::System, "nobody", listed), None);
+    play.ask(play.by("eve"), Act::Pull(Pull::default()));
+    assert_eq!(assign(&mut play, Actor::System, "adam", listed).as_deref(), Some("eve"), "a Take wins");
+
+    let listed = inbox(&play).assigned.seq;
+    assert_eq!(assign(&mut play, Actor::System, "adam", listed).as_deref(), Some("adam"));
+    assert_eq!((inbox(&play).wait, inbox(&play).unread.is_some()), (wait, true));
+    assert!(!play.events.iter().any(|event| matches!(event.what, EventKind::Transferred(_))));
+
+    play.script("+1s adam says It has shipped.");
+    let listed = play.session.seq();
+    assert_eq!(assign(&mut play, Actor::System, "eve", listed).as_deref(), Some("adam"), "nobody waits");
+}
+
+#[test]
+fn a_live_chat_can_be_snoozed_only_if_its_customer_gets_a_later_reply() {
+    for way in ["none", "address without a mail server", "address", "device", "identity"] {
+        let mut play = with_inbox("");
+        play.service.asynchronous.enabled = false;
+        let mut init = crate::samples::session_init();
+        init.identity = (way == "identity").then(|| "customer-7".into());
+        init.contact.extend(way.starts_with("address").then(|| ("email".into(), "ann@example.org".into())));
+        play.center.relayed_email.extend((way == "address").then(|| init.service.clone()));
+        let create =
+            Act::Create { init: Box::new(init), customer: Some("Ann".into()), text: Some("Hello?".into()) };
+        play.ask(play.by("customer"), create);
+        play.script("+0s eve reserved\n+1s eve accepts");
+        if way == "device" {
+            let device = DeliveryTarget::new(TargetKind::Push, "custom", "a");
+            let device = DeliveryTarget { device: Some("phone".into()), ..device };
+            play.ask(play.by("customer"), Act::AddDeliveryTarget(Box::new(device)));
+        }
+        let is_reachable = ["address", "device", "identity"].contains(&way);
+        assert_eq!(play.session.can_be_parked(&play.center, &play.service), is_reachable, "{way}");
+        play.ask(play.by("eve"), Act::Park(Park::default()));
+        assert_eq!(play.session.assigned().is_none(), is_reachable, "{way}: {}", play.output);
+        if is_reachable {
+            play.script("+1s customer disconnects\n24:00:10 clock");
+            assert_eq!((assignee(&play), inbox(&play).open.is_some()), (Some("eve"), true), "{way}");
+            assert_eq!(play.session.can_be_notified(PartyId(1)), way != "identity", "{way}");
+        }
+    }
+}
+
+#[test]
+fn a_signed_address_is_the_reply_address_unless_the_customer_gave_another() {
+    let signed = [(crate::contact::signed::EMAIL.to_owned(), "ann@example.org".to_owned())].into();
+    let given = [("email".to_owned(), "work@example.org".to_owned())].into();
+    assert_eq!(Session::reply_address(&signed, &[].into()), Some("ann@example.org"));
+    assert_eq!(Session::reply_address(&signed, &given), Some("work@example.org"));
 }
 
 #[test]

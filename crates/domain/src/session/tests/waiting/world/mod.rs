@@ -75,6 +75,7 @@ impl World {
             Step::Answer | Step::AnswerWithFile | Step::Promise | Step::KeyAnswers => self.reply(step, pick),
             Step::Cancel | Step::Resend | Step::FailLate => self.change_reply(step, pick),
             Step::Transfer => self.transfer(pick),
+            Step::Assign => self.assign_by_job(pick),
             Step::Snooze => {
                 let on_due = [OnDue::Route, OnDue::Close][pick % 2];
                 self.has_snoozed |= self.staff(Act::Park(Park { on_due, ..Park::default() }));
@@ -190,7 +191,9 @@ impl World {
     fn first_init(&self) -> SessionInit {
         let ChannelEvent { channel: name, address, .. } = self.channel_event(ChannelEventKind::Probe);
         let origin = ChannelOrigin { name, address, ..ChannelOrigin::default() };
-        SessionInit { channel: self.setup.channel.map(|_| Box::new(origin)), ..session_init() }
+        // A signed-in customer's live chat can be snoozed.
+        let identity = (self.setup.channel.is_none() && !self.setup.has_bot).then(|| "ann".into());
+        SessionInit { channel: self.setup.channel.map(|_| Box::new(origin)), identity, ..session_init() }
     }
 
     /// Moves on to the thread's next conversation, and returns its initial data.

@@ -8,6 +8,11 @@ use crate::session::input::Act;
 use crate::session::return_wait;
 
 impl World {
+    pub(super) fn assign_by_job(&mut self, pick: usize) {
+        let agent = AgentId(["eve", "adam"][pick % 2].into());
+        self.act(Actor::System, Act::Assign { agent, listed: self.play.session.seq() });
+    }
+
     /// The assignee goes away, is disabled, moves to another unit, or has returned.
     pub(super) fn change_account(&mut self, pick: usize) {
         let Some(agent) = self.play.session.inbox_assignee().cloned() else { return };

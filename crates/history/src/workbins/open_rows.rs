@@ -1,0 +1,74 @@
+//! A unit's open conversations as its list's values describe them, for the assignment job.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_shard_api::parking::UnitList;
+use holdfast_store::rows::ReadError;
+
+use super::ListReader;
+use super::hints::Label;
+use crate::list_rows::{Key, List, Wanted};
+
+/// The most rows of one unit that are read, oldest first.
+const ROWS_MAX: usize = 200_000;
+
+/// Who has an open conversation. Rows with the same value share it.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Placement {
+    /// `None` while a bot has the conversation.
+    pub queue: Option<String>,
+    pub assignee: Option<AgentId>,
+    pub priority: i32,
+}
+
+/// A row of a unit's open list. Its head may disagree.
+#[derive(Clone, Debug)]
+pub struct OpenRow {
+    pub key: Key,
+    pub placement: Arc<Placement>,
+}
+
+/// The rows of a unit's open list, as they are stored.
+pub struct OpenRows(Vec<(Key, Bytes)>);
+
+impl OpenRows {
+    /// The latest row of each conversation, ordered by id.
+    #[must_use]
+    pub fn latest(self) -> Vec<OpenRow> {
+        let mut placements = BTreeMap::<Bytes, Arc<Placement>>::new();
+        let mut rows = Vec::with_capacity(self.0.len());
+        for (key, value) in self.0 {
+            let placement = placements.entry(value).or_insert_with_key(|value| {
+                let Label { queue, agent, priority, .. } = Label::parse(value);
+                Arc::new(Placement { queue: queue.map(str::to_owned), assignee: agent, priority })
+            });
+            rows.push(OpenRow { key, placement: placement.clone() });
+        }
+        rows.sort_unstable_by_key(|row| (row.key.session, std::cmp::Reverse(row.key.seq)));
+        rows.dedup_by_key(|row| row.key.session);
+        rows
+    }
+}
+
+impl ListReader {
+    /// A unit's open list. It reads no heads.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn open_rows(&self, unit: &str) -> Result<OpenRows, ReadError> {
+        let list = List::Unit(UnitList::Open, unit.to_owned());
+        Ok(OpenRows(self.by_day(&list, Wanted::first(self.start(&list), ROWS_MAX)).await?.rows))
+    }
+
+    /// The conversations of these rows that wait for staff. It reads their heads, and deletes outdated rows.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn waiting_among(&self, unit: &str, keys: Vec<Key>) -> Result<Vec<SessionId>, ReadError> {
+        let found = self.verify(&List::Unit(UnitList::Open, unit.to_owned()), keys).await?;
+        Ok(found.into_iter().filter_map(|(key, head)| head?.inbox?.wait.map(|_| key.session)).collect())
+    }
+}

@@ -1,0 +1,219 @@
+//! Who is on shift, and what they get in one pass. A temporary matchmaker decides that, from only the agents and
+//! conversations that can match. Pure.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use holdfast_base::limits::PROPOSALS_MAX;
+use holdfast_base::types::routing::{Availability, Requirements, RoutingRequest, Tier};
+use holdfast_base::types::{AgentId, ReservationId, Time};
+use holdfast_config::center::{Center, Queue};
+use holdfast_domain::session::queue_tiers;
+use holdfast_history::list_rows::Key;
+use holdfast_routing::Matchmaker;
+use holdfast_shard_api::overview::Overview;
+
+use super::work::{Item, UnitWork};
+
+/// Milliseconds after a sign-out at which an agent's waiting conversations go to colleagues.
+const RELEASE_AFTER: u64 = 300_000;
+
+pub(super) struct Assignment {
+    pub(super) unit: String,
+    pub(super) key: Key,
+    pub(super) agent: AgentId,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Attendance {
+    /// When the agent was last known to be signed in.
+    seen: Time,
+    /// When the job last gave them a conversation. Agents with the same load take turns by it.
+    assigned: Time,
+}
+
+/// What the job knows about the agents.
+pub(super) struct Shift {
+    /// An agent whom the job has not seen counts as signed out since then.
+    started: Time,
+    overview: Overview,
+    attendance: BTreeMap<AgentId, Attendance>,
+    /// The Available people of each queue.
+    teams: BTreeMap<String, Vec<AgentId>>,
+}
+
+/// Open conversations by agent.
+type Loads<'a> = BTreeMap<&'a AgentId, u32>;
+/// The conversations to assign, by queue.
+type Backlogs<'a> = BTreeMap<&'a str, Vec<&'a Item>>;
+
+/// A queue, and those to which it overflows.
+fn with_overflow<'a>(name: &'a str, queue: &'a Queue) -> impl Iterator<Item = &'a str> {
+    std::iter::once(name).chain(queue.overflow.iter().map(|overflow| overflow.queue.as_str()))
+}
+
+impl Shift {
+    pub(super) fn new(started: Time) -> Self {
+        Self { started, overview: Overview::default(), attendance: BTreeMap::new(), teams: BTreeMap::new() }
+    }
+
+    pub(super) fn update(&mut self, overview: Overview, center: &Center, now: Time) {
+        self.attendance.retain(|agent, _| center.agents.contains_key(agent));
+        for line in overview.agents.iter().filter(|line| line.is_here) {
+            self.attendance.entry(line.agent.clone()).or_default().seen = now;
+        }
+        self.teams = overview.available_by_queue(center, now);
+        self.overview = overview;
+    }
+
+    /// The units in which a queue assigns and has an Available agent.
+    pub(super) fn staffed_units(&self, center: &Center) -> BTreeSet<String> {
+        let staffed = center.queues.iter().filter(|(name, queue)| {
+            queue.assign_up_to > 0 && with_overflow(name, queue).any(|name| self.teams.contains_key(name))
+        });
+        staffed.map(|(_, queue)| queue.unit.clone()).collect()
+    }
+
+    /// Whether an assignee is absent, or has been signed out for [`RELEASE_AFTER`].
+    pub(super) fn has_departed(&self, agent: &AgentId, unit: &str, center: &Center, now: Time) -> bool {
+        let seen = self.attendance.get(agent).map_or(self.started, |known| known.seen);
+        now.since(seen) >= RELEASE_AFTER && !self.overview.is_silent_about(agent)
+            || !center.is_at_work(agent, unit, now)
+    }
+
+    /// The assignments of one pass. Queues with the same limit share a matchmaker, and the lowest limit goes
+    /// first, because the others would fill its agents.
+    pub(super) fn plan(
+        &mut self,
+        units: &BTreeMap<String, UnitWork>,
+        center: &Arc<Center>,
+        now: Time,
+    ) -> Vec<Assignment> {
+        let mut by_limit = BTreeMap::<u32, Backlogs<'_>>::new();
+        for (unit, work) in units {
+            for item in work.items() {
+                let Some(queue) = item.candidate_in(unit, self, center, now) else { continue };
+                let limit = center.queues[queue].assign_up_to;
+                by_limit.entry(limit).or_default().entry(queue).or_default().push(item);
+            }
+        }
+        if by_limit.is_empty() {
+            return Vec::new();
+        }
+        let mut loads = Loads::new();
+        for agent in units.values().flat_map(UnitWork::items).filter_map(Item::holder) {
+            *loads.entry(agent).or_default() += 1;
+        }
+        let mut assignments = Vec::<Assignment>::new();
+        for (limit, backlogs) in by_limit {
+            let matched = self.matches(backlogs, limit, &loads, center, now);
+            for assignment in matched.into_iter().take(PROPOSALS_MAX - assignments.len()) {
+                if let Some(line) = self.overview.agent(&assignment.agent) {
+                    *loads.entry(&line.agent).or_default() += 1;
+                }
+                assignments.push(assignment);
+            }
+        }
+        for assignment in &assignments {
+            self.attendance.entry(assignment.agent.clone()).or_default().assigned = now;
+        }
+        assignments
+    }
+
+    /// A queue's Available agents of this unit who are below the limit, the next in turn first.
+    fn with_room(
+        &self,
+        (queue, unit): (&str, &str),
+        limit: u32,
+        loads: &Loads<'_>,
+        center: &Center,
+    ) -> Vec<(u32, Time, &AgentId)> {
+        let team = self.teams.get(queue).into_iter().flatten();
+        let mut agents: Vec<_> = (team.map(|agent| (loads.get(agent).copied().unwrap_or(0), agent)))
+            .filter(|(load, agent)| *load < limit && center.is_team_member(agent, unit))
+            .map(|(load, agent)| (load, self.attendance.get(agent).map_or(Time(0), |it| it.assigned), agent))
+            .collect();
+        agents.sort_unstable();
+        agents
+    }
+
+    fn matches(
+        &self,
+        backlogs: Backlogs<'_>,
+        limit: u32,
+        loads: &Loads<'_>,
+        center: &Arc<Center>,
+        now: Time,
+    ) -> Vec<Assignment> {
+        let mut matchmaker = Matchmaker::new(center.clone()).balancing_load();
+        let mut agents = BTreeMap::<&AgentId, Availability>::new();
+        let mut requests = BTreeMap::new();
+        for (name, items) in backlogs {
+            let (queue, tiers) = (&center.queues[name], queue_tiers(center, name));
+            // Without skills, a pass cannot reach more agents than it makes assignments.
+            let most =
+                if tiers.iter().all(|tier| tier.skills.is_empty()) { PROPOSALS_MAX } else { usize::MAX };
+            let mut room = 0;
+            for served in with_overflow(name, queue) {
+                let team = self.with_room((served, &queue.unit), limit, loads, center);
+                for (load, idle_since, agent) in team.into_iter().take(most) {
+                    let (free, none) = (limit - load, Availability::default());
+                    let new = Availability { ready: true, free, idle_since, load, capacity: limit, ..none };
+                    agents.entry(agent).or_insert(new).queues.push(served.to_owned());
+                    room += free as usize;
+                }
+            }
+            for item in shortlist(items, room.min(PROPOSALS_MAX)) {
+                matchmaker.register(item.row.key.session, request(item, name, queue, &tiers), now);
+                requests.insert(item.row.key.session, (item.row.key, &queue.unit));
+            }
+        }
+        for (agent, mut availability) in agents {
+            availability.queues.sort();
+            availability.queues.dedup();
+            matchmaker.announce(agent, availability);
+        }
+        let mut made = 0;
+        let proposals = matchmaker.matches(now, &mut || {
+            made += 1;
+            ReservationId(made)
+        });
+        let assignments = proposals.into_iter().filter_map(|proposal| {
+            let (key, unit) = *requests.get(&proposal.session)?;
+            Some(Assignment { unit: unit.clone(), key, agent: proposal.agent })
+        });
+        assignments.collect()
+    }
+}
+
+/// The conversations of a queue that can get one of `room` places: the most urgent, and the oldest, which have
+/// the most agents. One that excludes an agent does not keep the others off the list.
+fn shortlist(items: Vec<&Item>, room: usize) -> Vec<&Item> {
+    if room == 0 {
+        return Vec::new();
+    }
+    let (mut listed, mut others): (Vec<_>, Vec<_>) =
+        items.into_iter().partition(|it| it.returned_by.is_some());
+    listed.truncate(PROPOSALS_MAX);
+    if others.len() > room {
+        others.select_nth_unstable_by_key(room, |item| item.row.key);
+        listed.extend_from_slice(&others[..room]);
+        others.select_nth_unstable_by_key(room, |item| (Reverse(item.row.placement.priority), item.row.key));
+    }
+    listed.extend(others.into_iter().take(room));
+    listed
+}
+
+fn request(item: &Item, name: &str, queue: &Queue, tiers: &[Tier]) -> RoutingRequest {
+    let placement = &item.row.placement;
+    RoutingRequest {
+        queue: name.to_owned(),
+        priority: placement.priority,
+        since: item.row.key.at,
+        unit: Some(queue.unit.clone()),
+        requirements: Requirements { tiers: tiers.to_vec(), ..Requirements::default() },
+        exclude: item.returned_by.iter().chain(&placement.assignee).cloned().collect(),
+        ..RoutingRequest::default()
+    }
+}

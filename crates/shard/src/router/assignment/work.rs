@@ -1,0 +1,141 @@
+//! A unit's open conversations, with what the assignment job remembers about them between passes. Pure.
+
+use holdfast_base::types::{AgentId, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_history::list_rows::Key;
+use holdfast_history::workbins::OpenRow;
+
+use super::plan::Shift;
+
+/// Milliseconds for which the job waits for a list to show its attempt, before it tries again.
+const ATTEMPT_FOR: u64 = 30_000;
+/// Milliseconds between two checks of whether a conversation of a departed assignee waits.
+const CHECK_DEPARTED_AFTER: u64 = 30_000;
+/// The same for the other assigned rows, while work is unassigned. A failover may leave the row of a finished
+/// conversation behind, which would count against its agent's limit.
+const CHECK_LOAD_AFTER: u64 = 600_000;
+/// The most heads that one pass reads for a unit.
+const CHECKS_MAX: usize = 256;
+
+/// An open conversation. A new row starts a new item.
+pub(super) struct Item {
+    pub(super) row: OpenRow,
+    /// The agent who had it before it was returned to the same queue, and who does not get it back.
+    pub(super) returned_by: Option<AgentId>,
+    attempt: Option<Attempt>,
+    /// When its row was first seen, or its head was last read.
+    checked: Time,
+    /// Whether it waits for staff; `None` until its head is read.
+    is_waiting: Option<bool>,
+}
+
+/// An assignment that the list does not show yet.
+struct Attempt {
+    at: Time,
+    /// `None` if it was rejected.
+    agent: Option<AgentId>,
+}
+
+impl Item {
+    /// The agent against whose limit it counts.
+    pub(super) fn holder(&self) -> Option<&AgentId> {
+        self.attempt.as_ref().and_then(|it| it.agent.as_ref()).or(self.row.placement.assignee.as_ref())
+    }
+
+    /// Its queue, if that assigns.
+    fn assigning_queue(&self, unit: &str, center: &Center) -> Option<&str> {
+        let name = self.row.placement.queue.as_deref()?;
+        center.queues.get(name).filter(|queue| queue.assign_up_to > 0 && queue.unit == unit).map(|_| name)
+    }
+
+    /// Its queue, if the job should assign it.
+    pub(super) fn candidate_in(&self, unit: &str, shift: &Shift, center: &Center, now: Time) -> Option<&str> {
+        let is_released =
+            |agent| self.is_waiting == Some(true) && shift.has_departed(agent, unit, center, now);
+        let is_free = self.attempt.is_none() && self.row.placement.assignee.as_ref().is_none_or(is_released);
+        is_free.then(|| self.assigning_queue(unit, center))?
+    }
+}
+
+/// The open conversations of a unit, ordered by id.
+#[derive(Default)]
+pub(super) struct UnitWork(Vec<Item>);
+
+impl UnitWork {
+    pub(super) const fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    pub(super) fn items(&self) -> &[Item] {
+        &self.0
+    }
+
+    /// Replaces the rows, which must be ordered by id.
+    pub(super) fn update(&mut self, rows: Vec<OpenRow>, now: Time) {
+        let mut known = std::mem::replace(&mut self.0, Vec::with_capacity(rows.len())).into_iter().peekable();
+        for row in rows {
+            while known.next_if(|item| item.row.key.session < row.key.session).is_some() {}
+            let item = match known.next_if(|item| item.row.key.session == row.key.session) {
+                Some(item) if item.row.key == row.key => {
+                    Item { row, attempt: item.attempt.filter(|it| now.since(it.at) < ATTEMPT_FOR), ..item }
+                }
+                before => {
+                    let placement = &row.placement;
+                    let returned_by = before
+                        .filter(|it| {
+                            placement.assignee.is_none() && it.row.placement.queue == placement.queue
+                        })
+                        .and_then(|it| it.holder().or(it.returned_by.as_ref()).cloned());
+                    Item { row, returned_by, attempt: None, checked: now, is_waiting: None }
+                }
+            };
+            self.0.push(item);
+        }
+    }
+
+    /// The rows whose heads must be read now, longest overdue first. [`Self::set_waiting`] must follow.
+    pub(super) fn take_unchecked(
+        &mut self,
+        unit: &str,
+        shift: &Shift,
+        center: &Center,
+        now: Time,
+    ) -> Vec<Key> {
+        let has_backlog = self.0.iter().any(|item| item.candidate_in(unit, shift, center, now).is_some());
+        let due_at = |item: &Item| {
+            if item.attempt.as_ref().is_some_and(|it| it.agent.is_none() && it.at >= item.checked) {
+                return Some(Time(0));
+            }
+            let assignee = item.row.placement.assignee.as_ref()?;
+            if shift.has_departed(assignee, unit, center, now) {
+                item.assigning_queue(unit, center)?;
+                return Some(item.is_waiting.map_or(Time(0), |_| item.checked.plus(CHECK_DEPARTED_AFTER)));
+            }
+            has_backlog.then(|| item.checked.plus(CHECK_LOAD_AFTER))
+        };
+        let items = self.0.iter().enumerate();
+        let mut due: Vec<_> =
+            items.filter_map(|(index, item)| Some((due_at(item).filter(|at| *at <= now)?, index))).collect();
+        due.sort_unstable();
+        let check = |(_, index): (Time, usize)| {
+            let item = &mut self.0[index];
+            (item.checked, item.is_waiting) = (now, Some(false));
+            item.row.key
+        };
+        due.into_iter().take(CHECKS_MAX).map(check).collect()
+    }
+
+    pub(super) fn set_waiting(&mut self, sessions: &[SessionId]) {
+        sessions.iter().for_each(|session| self.change(*session, |item| item.is_waiting = Some(true)));
+    }
+
+    pub(super) fn record_attempt(&mut self, session: SessionId, agent: Option<AgentId>, at: Time) {
+        self.change(session, |item| item.attempt = Some(Attempt { at, agent }));
+    }
+
+    fn change(&mut self, session: SessionId, change: impl FnOnce(&mut Item)) {
+        if let Ok(index) = self.0.binary_search_by_key(&session, |item| item.row.key.session) {
+            change(&mut self.0[index]);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+//! The assignment job gives inbox work to Available agents, up to the queue's limit.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_domain::session::event::{Actor, EventKind};
+use holdfast_shard_api::Principal;
+use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_store::rows::Table;
+use serde_json::{Value, json};
+
+use super::super::cluster::Cluster;
+use super::super::{NEWEST, call, round_trip, text};
+use super::team_center;
+use crate::support::node::KEY;
+
+/// A cluster whose queue `support` assigns, and the tokens of those who are at their desks.
+struct Team {
+    cluster: Cluster,
+    present: BTreeMap<String, String>,
+}
+
+impl Team {
+    async fn start(agents: u64, change: impl FnOnce(String) -> String) -> Self {
+        let cluster = Cluster::start(NEWEST).await;
+        let center = team_center(agents)
+            .replace("reply_target = \"1m\"", "reply_target = '8h'")
+            .replace("[queue.support]", "[queue.support]\nassign_up_to = 5");
+        let center = change(center + "[tag.outage]\npriority = 10\n");
+        cluster.nodes[0].router.apply_center(1, center).await.expect("a valid configuration");
+        cluster.pass(5_000).await;
+        Self { cluster, present: BTreeMap::new() }
+    }
+
+    async fn arrive(&mut self, agents: &[&str]) {
+        for agent in agents {
+            self.present.insert((*agent).to_owned(), self.cluster.sign_in_as(agent).await);
+        }
+    }
+
+    async fn post(&self, token: &str, path: &str, body: Value) -> Value {
+        call(&self.cluster.nodes[0].staff, &format!("/v1/{path}"), token, body).await
+    }
+
+    /// Lets time pass, in which those who are present stay signed in.
+    async fn work(&self, seconds: u64) {
+        for _ in 0..seconds / 10 {
+            for token in self.present.values() {
+                self.post(token, "agents/me/state", json!({"state": "ready"})).await;
+            }
+            self.cluster.pass(10_000).await;
+        }
+    }
+
+    /// Starts conversations on a channel, a millisecond apart.
+    async fn receive(&self, customers: std::ops::Range<usize>) -> Vec<String> {
+        let mut sessions = Vec::new();
+        for customer in customers {
+            let message = InboundMessage { text: "Where is my parcel?".into(), ..InboundMessage::default() };
+            let event = InboundEvent {
+                addresses: vec![format!("customer{customer}")],
+                provider_id: format!("message{customer}"),
+                sent_at: None,
+                nick: None,
+                facts: BTreeMap::new(),
+                data: BTreeMap::new(),
+                kind: InboundKind::Message(message),
+            };
+            let stored = self.cluster.nodes[2].router.receive("partner", event).await;
+            let Ok(Acknowledged::Stored(Some(session))) = stored else { panic!("{stored:?}") };
+            sessions.push(session.to_string());
+            self.cluster.pass(1).await;
+        }
+        sessions
+    }
+
+    /// The assignee of each open conversation that has one.
+    async fn assignees(&self) -> BTreeMap<String, String> {
+        let entries = self.cluster.inbox_view(KEY, "open&limit=50").await;
+        let assigned = entries.iter().filter(|entry| entry["agent"].is_string());
+        assigned.map(|entry| (text(&entry["session"]), text(&entry["agent"]))).collect()
+    }
+
+    async fn loads(&self) -> String {
+        let mut loads = BTreeMap::<String, u32>::new();
+        self.assignees().await.into_values().for_each(|agent| *loads.entry(agent).or_default() += 1);
+        loads.iter().map(|(agent, load)| format!("{agent}:{load}")).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The number of a conversation's events that assign it.
+    async fn assignments(&self, session: &str) -> usize {
+        let id = SessionId::parse(session).expect("an id");
+        let page = self.cluster.nodes[0].router.page(Principal::of(Actor::System), id, Seq(0), 500).await;
+        let assigns = |what: &EventKind| matches!(what, EventKind::InboxChanged(it) if it.assignee.is_some());
+        page.expect("events").events.iter().filter(|event| assigns(&event.what)).count()
+    }
+
+    async fn list_reads(&self, seconds: u64) -> usize {
+        self.cluster.cost(self.work(seconds)).await.1.reads_of(Table::Workbins)
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn three_agents_get_five_each_most_urgent_first_and_the_next_after_completing_one() {
+    let mut team = Team::start(6, |center| center).await;
+    let sessions = team.receive(0..40).await;
+    team.post(KEY, &format!("sessions/{}/tags", sessions[39]), json!({"add": ["outage"]})).await;
+    // `a1` serves another queue, `a4` is signed in but unavailable, and `a5` is signed out.
+    team.cluster.token_of("a4").await;
+    team.work(10).await;
+    team.arrive(&["a0", "a1", "a2", "a3"]).await;
+    team.work(30).await;
+    assert_eq!(team.loads().await, "a0:5 a2:5 a3:5");
+    let assignees = team.assignees().await;
+    assert!(sessions[..14].iter().chain(&sessions[39..]).all(|it| assignees.contains_key(it)));
+
+    let agent = &assignees[&sessions[0]];
+    team.post(&team.present[agent], &format!("sessions/{}/conclude", sessions[0]), json!({"dismiss": true}))
+        .await;
+    team.work(10).await;
+    assert_eq!(team.assignees().await.get(&sessions[14]), Some(agent));
+    assert_eq!(team.loads().await, "a0:5 a2:5 a3:5");
+}
+
+#[tokio::test(start_paused = true)]
+async fn work_that_an_agent_returns_goes_to_a_colleague_and_does_not_block_the_rest() {
+    let mut team = Team::start(3, |center| center.replace("assign_up_to = 5", "assign_up_to = 1")).await;
+    team.arrive(&["a0"]).await;
+    let sessions = team.receive(0..2).await;
+    team.work(10).await;
+    team.post(
+        &team.present["a0"],
+        &format!("sessions/{}/transfer", sessions[0]),
+        json!({"queue": "support"}),
+    )
+    .await;
+    team.work(10).await;
+    assert_eq!(team.assignees().await, [(sessions[1].clone(), "a0".into())].into());
+    team.arrive(&["a2"]).await;
+    team.work(10).await;
+    assert_eq!(team.assignees().await[&sessions[0]], "a2");
+}
+
+#[tokio::test(start_paused = true)]
+async fn skills_and_overflow_decide_who_is_eligible() {
+    let keys =
+        "assign_up_to = 5\nskills = { tax = 2 }\noverflow = [{ queue = 'sales', after = '1m', skills = {} }]";
+    let mut team = Team::start(3, |center| {
+        let center = center.replace("[agent.a2]", "[agent.a2]\nskills = { tax = 2 }");
+        center.replace("assign_up_to = 5", keys) + "[skill.tax]\n"
+    })
+    .await;
+    team.arrive(&["a0", "a1", "a2"]).await;
+    team.receive(0..12).await;
+    team.work(30).await;
+    assert_eq!(team.loads().await, "a2:5");
+    team.work(40).await;
+    assert_eq!(team.loads().await, "a1:5 a2:5");
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_waits_for_a_signed_out_agent_goes_to_a_free_colleague_after_five_minutes() {
+    let timers = "reply_target = '8h'\ntimers = { absent_after = '1s', leave_after = '2s' }";
+    let mut team = Team::start(3, |center| center.replace("reply_target = '8h'", timers)).await;
+    let body = json!({"service": "team", "text": "Where is my parcel?"});
+    let answered = text(&call(&team.cluster.nodes[0].public, "/v1/sessions", "", body).await["session"]);
+    team.receive(0..2).await;
+    team.work(10).await;
+    team.arrive(&["a0"]).await;
+    team.work(10).await;
+    let token = team.present.remove("a0").expect("a token");
+    let reply = json!({"id": "reply", "text": "It has shipped."});
+    team.post(&token, &format!("sessions/{answered}/messages"), reply).await;
+    team.post(&token, "sign-out", json!({})).await;
+    team.arrive(&["a2"]).await;
+    team.work(280).await;
+    assert_eq!(team.loads().await, "a0:3");
+    team.work(30).await;
+    assert_eq!(team.loads().await, "a0:1 a2:2");
+    assert_eq!(team.assignees().await[&answered], "a0");
+
+    let token = team.present.remove("a2").expect("a token");
+    team.post(&token, "sign-out", json!({})).await;
+    team.work(400).await;
+    assert_eq!(team.loads().await, "a0:1 a2:2", "without a free colleague");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_job_reads_nothing_unless_an_assigning_queue_has_an_available_agent() {
+    let mut team = Team::start(2, |center| center).await;
+    team.arrive(&["a1"]).await;
+    let without = team.list_reads(60).await;
+    let ((), idle) = team.cluster.cost(team.work(60)).await;
+    assert!(without == 0 && idle.statements() + idle.fence_checks <= 1_700, "{without}, {idle:?}");
+    team.arrive(&["a0"]).await;
+    assert!((1..=13).contains(&team.list_reads(60).await), "one read of the list's index for each pass");
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_conversation_is_assigned_once_although_the_node_of_the_job_is_evicted() {
+    assign_through_eviction(300).await;
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "takes half a minute"]
+async fn each_of_1000_conversations_is_assigned_once_through_an_eviction() {
+    assign_through_eviction(1_000).await;
+}
+
+async fn assign_through_eviction(count: usize) {
+    let mut team = Team::start(13, |center| center.replace("assign_up_to = 5", "assign_up_to = 100")).await;
+    let sessions = team.receive(0..count).await;
+    let agents: Vec<_> = (2..13).map(|number| format!("a{number}")).collect();
+    team.arrive(&agents.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    let cluster = &team.cluster;
+    // Slow reads keep the assignments of the first pass in flight.
+    cluster.store.delay_reads(Some(round_trip));
+    while team.assignments(&sessions[0]).await == 0 {
+        cluster.pass(20).await;
+    }
+    cluster.evict_node_of_jobs().await;
+    cluster.store.delay_reads(None);
+    assert_eq!(team.assignments(&sessions[255]).await, 0, "the pass was interrupted");
+    team.work(40).await;
+    for session in &sessions {
+        assert_eq!(team.assignments(session).await, 1, "{session}");
+    }
+}

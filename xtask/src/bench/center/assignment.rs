@@ -1,0 +1,139 @@
+//! `bench center --open N`: what the assignment job adds to a node. All agents serve one queue and start at its
+//! limit, and the other open conversations are unassigned.
+
+use std::time::Duration;
+
+use anyhow::ensure;
+use holdfast_testkit::http::Client;
+use holdfast_testkit::wait::{Wait, now, pause};
+use serde_json::json;
+
+use super::desks::{self, Desks, TIMEOUTS, name};
+use super::work::Actor;
+use super::{ROUND, Run, cores, repeat};
+use crate::bench::calls::{call, in_parallel, text};
+use crate::bench::folder;
+use crate::bench::server::{Center, Server};
+
+const LIMIT: usize = 5;
+/// The pause between two completions, which equals 864,000 conversations a day.
+const COMPLETE_EVERY: Duration = Duration::from_millis(100);
+const SETUP: Wait = Wait::within(Duration::from_secs(120));
+
+fn configure(agents: usize) -> anyhow::Result<Center> {
+    let center = Center::write("assignment", 0, 0)?;
+    let text = std::fs::read_to_string(&center.file)?
+        .replace("[queue.load]", &format!("[queue.load]\nassign_up_to = {LIMIT}"))
+        + "[service.mail]\nunit = 'load'\nqueue = 'load'\nasync = true\ninbox = true\n\
+           timers = { absent_after = '1s', leave_after = '2s' }\n"
+        + &desks::configuration(agents, "load", |_| "load".to_owned())?;
+    std::fs::write(&center.file, text)?;
+    Ok(center)
+}
+
+/// Fills the inbox, and returns the assigned conversations, by agent.
+fn fill(server: &Server, key: &str, (agents, open): (usize, usize)) -> anyhow::Result<Vec<String>> {
+    let body = json!({"service": "mail", "nick": "Kim", "text": "Where is my order?"});
+    let create =
+        |public: &Client, _| text(&call(public, "/v1/sessions", None, Some(body.clone()))?["session"]);
+    let mut sessions = in_parallel(open - 1, || Client::new(server.public), create)?;
+    let (last, staff) =
+        (format!("/v1/sessions/{}", create(&Client::new(server.public), 0)?), Client::new(server.staff));
+    let has_entered = || Ok(call(&staff, &last, Some(key), None)?["head"].get("inbox").map(drop));
+    SETUP.until("the last conversation in the inbox", has_entered)?;
+    sessions.truncate(agents * LIMIT);
+    in_parallel(
+        sessions.len(),
+        || Client::new(server.staff),
+        |staff, number| {
+            let path = format!("/v1/sessions/{}/transfer", sessions[number]);
+            call(staff, &path, Some(key), Some(json!({"agent": name(number / LIMIT)}))).map(drop)
+        },
+    )?;
+    Ok(sessions)
+}
+
+/// Waits until the statistics have caught up, which shows in a steady use of the CPU.
+fn settle(server: &Server) -> anyhow::Result<()> {
+    let mut before = f64::INFINITY;
+    SETUP.until("a steady use of the CPU", || {
+        let used = cores(server, ROUND)?;
+        let change = std::mem::replace(&mut before, used) - used;
+        Ok((used < 0.5 && change.abs() < 0.1).then_some(()))
+    })
+}
+
+impl Run<'_> {
+    pub(super) fn measure_assignment(&mut self, open: usize) -> anyhow::Result<()> {
+        ensure!(open > self.agents * LIMIT, "--open must be more than {LIMIT} times --agents");
+        let center = configure(self.agents)?;
+        let connections = (self.agents + 500).to_string();
+        let settings = [
+            ("HOLDFAST_CREATE__PER_NODE", "0"),
+            ("HOLDFAST_SEARCH__INDEX", "false"),
+            ("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "500"),
+            ("HOLDFAST_LISTEN__STAFF__CONNECTIONS", connections.as_str()),
+        ];
+        let server = Server::start_with(&folder().join("assignment"), &center, (true, &settings[..]))?;
+        let key = center.key.as_str();
+        eprintln!("--- {open} open conversations");
+        let assigned = fill(&server, key, (self.agents, open))?;
+        eprintln!("--- {} agents", self.agents);
+        let measure = |desks: &Desks| self.compare_with_off((&server, key), desks, &assigned);
+        let agents = assigned.len() / LIMIT;
+        Desks::start_after(&[server.staff], agents, measure).map(drop)
+    }
+
+    fn compare_with_off(
+        &mut self,
+        (server, key): (&Server, &str),
+        desks: &Desks,
+        assigned: &[String],
+    ) -> anyhow::Result<()> {
+        in_parallel(
+            self.agents,
+            || Actor::new(server, key, desks),
+            |actor, desk| actor.set_ready(desk, true),
+        )?;
+        settle(server)?;
+        let (first, second) = assigned.split_at(assigned.len() / 2);
+        let on = self.while_completing((server, key), desks, first)?;
+        let staff = Client::with_timeouts(server.staff, TIMEOUTS);
+        let mine = call(&staff, "/v1/inbox?view=mine", desks.token(0), None)?;
+        let refilled = mine["entries"].as_array().map_or(0, Vec::len);
+        ensure!(refilled == LIMIT, "the first agent has {refilled} conversations instead of {LIMIT}");
+        let edits =
+            json!({"edits": [{"section": "queue", "name": "load", "set": {"assign_up_to": 0}}]}).to_string();
+        let headers = [("authorization", &*format!("Bearer {key}")), ("if-match", "1")];
+        let response = staff.send_with("POST", "/v1/admin/config/changes", (&headers, Some(&edits)))?;
+        ensure!(response.status < 300, "cannot switch assignment off: {}", response.body);
+        let off = self.while_completing((server, key), desks, second)?;
+        self.figure("CPU with assignment", on, "cores", None);
+        self.figure("CPU without", off, "cores", None);
+        self.figure("CPU that assignment adds", on - off, "cores", Some(0.1));
+        self.figure("failed requests", desks.figures().failures as f64, "", Some(0.0));
+        Ok(())
+    }
+
+    /// The cores that the node uses in one phase, while these conversations are completed one after another.
+    fn while_completing(
+        &self,
+        (server, key): (&Server, &str),
+        desks: &Desks,
+        sessions: &[String],
+    ) -> anyhow::Result<f64> {
+        let pace = (now(), COMPLETE_EVERY, now() + ROUND + self.phase);
+        std::thread::scope(|scope| {
+            scope.spawn(move || {
+                let staff = Client::with_timeouts(server.staff, TIMEOUTS);
+                repeat(desks, pace, |step| {
+                    let Some(session) = sessions.get(step) else { return Ok(()) };
+                    let path = format!("/v1/sessions/{session}/conclude");
+                    call(&staff, &path, Some(key), Some(json!({"dismiss": true}))).map(drop)
+                })
+            });
+            pause(ROUND);
+            cores(server, self.phase)
+        })
+    }
+}
