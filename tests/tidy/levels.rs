@@ -19,6 +19,8 @@ const RELEASED: u32 = 6;
 /// a type, or a type and a field number.
 const EXEMPT: &[(&str, &str)] = &[
     ("Link 9", "release 0.6.0 ignores it"),
+    ("Head 140", "release 0.6.0 ignores it"),
+    ("TagPriority", "only a field of level 7 holds it"),
     ("Identified 8", "release 0.6.0 ignores it"),
     ("EmailTrace", "its partitions are new, so no older release reads it"),
 ];

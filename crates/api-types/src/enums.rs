@@ -155,7 +155,7 @@ json_enums! {
     InboxReasonJson(InboxReason) as InboxReason {
         Entered = "entered", Assigned = "assigned", Message = "message", Replied = "replied",
         Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed",
-        WithBot = "with_bot", Routed = "routed"
+        WithBot = "with_bot", Routed = "routed", Prioritized = "prioritized"
     }
     /// What a completion does about a customer who waits. `done` lists them for a follow-up.
     CompleteAsJson(CompleteAs) as CompletionOutcome { Done = "done", Dismissed = "dismissed", Spam = "spam" }

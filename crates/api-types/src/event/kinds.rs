@@ -27,8 +27,11 @@ impl<'a> EventKindJson<'a> {
             EventKind::Data { set, removed } => Self::Data { set, removed },
             EventKind::Step { step, state } => Self::flow(step, state),
             EventKind::Queued { queue, priority, since, requirements } => {
+                // A customer must not learn of a tag.
+                let hidden = requirements.as_ref().and_then(|it| it.tag_priority.as_ref()).filter(|_| !staff);
+                let priority = priority.saturating_sub(hidden.map_or(0, |it| it.priority));
                 let requirements = requirements.as_deref().filter(|_| staff).map(RequirementsJson::from);
-                Self::Queued { queue, priority: *priority, since: Moment(*since), requirements }
+                Self::Queued { queue, priority, since: Moment(*since), requirements }
             }
             EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
                 let (reservation, reasons) = (reservation.to_string(), reasons.as_deref().map(Into::into));

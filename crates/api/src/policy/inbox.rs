@@ -1,6 +1,8 @@
 //! The views of the inbox. Each shows the team inbox, or what the board, the workbins, the follow-ups or the
 //! record list show to the same caller.
 
+use std::cmp::Reverse;
+
 use futures_util::future::{join_all, try_join_all};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
@@ -21,6 +23,9 @@ use super::{Caller, Permission, cursors};
 /// The most workbins that one page merges.
 const WORKBINS_MAX: usize = 256;
 
+/// The most prioritized conversations with which a first page starts.
+const PRIORITIZED_MAX: usize = 200;
+
 /// A list of the inbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InboxView {
@@ -38,11 +43,20 @@ pub struct InboxRow {
     pub head: Head,
     /// Absent if it is parked, dormant or closed.
     pub live: Option<SessionOverview>,
-    /// Whether the caller may read it. Otherwise the head has no attributes, tags or excerpt.
+    /// Whether the caller may read it. Otherwise the head has no attributes, tags, language or excerpt.
     pub is_readable: bool,
 }
 
 impl InboxRow {
+    /// Its priority in the inbox or while it waits for an offer, and the tag that raises it.
+    pub(crate) fn priority(&self) -> (i32, Option<&str>) {
+        if let Some(inbox) = &self.head.inbox {
+            return inbox.urgency.as_ref().map_or((0, None), |it| (it.priority, it.tag.as_deref()));
+        }
+        let waiting = self.live.as_ref().filter(|line| line.waits.is_some());
+        waiting.map_or((0, None), |line| (line.priority, line.priority_tag.as_deref()))
+    }
+
     /// The customer's name.
     pub(crate) fn name(&self) -> Option<&str> {
         let names = [
@@ -73,6 +87,37 @@ impl From<RecordPage> for InboxRows {
 }
 
 impl Caller {
+    /// The first page of a view, after its conversations with a positive priority. Later pages may repeat these.
+    pub async fn inbox_page_by_priority(
+        &self,
+        view: InboxView,
+        (agent, queue): (Option<AgentId>, Option<String>),
+        limit: usize,
+    ) -> Result<InboxRows, Problem> {
+        let first = Paging { limit, cursor: None };
+        let mut page = self.inbox_page(view, (agent.clone(), queue.clone()), first).await?;
+        if page.cursor.is_some() {
+            let paging = Paging { limit: PRIORITIZED_MAX, cursor: None };
+            let mut rows = match view {
+                InboxView::Mine => {
+                    self.work_of(agent.or_else(|| self.rights().account().cloned()), paging).await?
+                }
+                InboxView::Waiting => self.waiting((queue, true), paging).await?,
+                InboxView::Unattended => {
+                    self.team_list(UnitList::Unattended, (agent, queue, true), paging).await?
+                }
+                InboxView::Open => self.team_list(UnitList::Open, (agent, queue, true), paging).await?,
+                InboxView::Parked | InboxView::FollowUp | InboxView::All => InboxRows::default(),
+            }
+            .rows;
+            rows.retain(|row| row.priority().0 > 0 && page.rows.iter().all(|it| it.head.id != row.head.id));
+            page.rows.append(&mut rows);
+        }
+        // Each later page follows in the order of time, so a negative priority cannot move to the end.
+        page.rows.sort_by_key(|row| Reverse(row.priority().0.max(0)));
+        Ok(page)
+    }
+
     /// A page of a view, optionally of one agent or queue.
     pub async fn inbox_page(
         &self,
@@ -92,9 +137,11 @@ impl Caller {
         let paging = Paging { limit: paging.limit, cursor: cursor.transpose()? };
         let mut page = match view {
             InboxView::Mine => self.work_of(agent.or_else(|| rights.account().cloned()), paging).await,
-            InboxView::Waiting => self.waiting(queue, paging).await,
-            InboxView::Unattended => self.team_list(UnitList::Unattended, agent, queue, paging).await,
-            InboxView::Open => self.team_list(UnitList::Open, agent, queue, paging).await,
+            InboxView::Waiting => self.waiting((queue, false), paging).await,
+            InboxView::Unattended => {
+                self.team_list(UnitList::Unattended, (agent, queue, false), paging).await
+            }
+            InboxView::Open => self.team_list(UnitList::Open, (agent, queue, false), paging).await,
             InboxView::Parked => self.parked(agent, paging).await,
             InboxView::FollowUp => {
                 self.rights().require(Permission::FollowUp)?;
@@ -141,15 +188,21 @@ impl Caller {
     async fn team_list(
         &self,
         list: UnitList,
-        agent: Option<AgentId>,
-        queue: Option<String>,
+        (agent, queue, is_prioritized): (Option<AgentId>, Option<String>, bool),
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         self.rights().require(Permission::ListInbox)?;
         let center = self.state.center();
         let is_default = list == UnitList::Unattended && agent.is_none() && queue.is_none();
         let team = team_queues(&center, &self.principal).filter(|_| is_default).map(<[String]>::to_vec);
-        let selection = Selection { units: self.principal.units.clone(), queue, agent, team, reader: None };
+        let selection = Selection {
+            units: self.principal.units.clone(),
+            queue,
+            agent,
+            team,
+            reader: None,
+            is_prioritized,
+        };
         Ok(self.router.unit_list(list, selection, paging).await?.into())
     }
 
@@ -185,11 +238,16 @@ impl Caller {
     }
 
     /// An agent sees the queues from which they may pull.
-    async fn waiting(&self, queue: Option<String>, paging: Paging) -> Result<InboxRows, Problem> {
+    async fn waiting(
+        &self,
+        (queue, is_prioritized): (Option<String>, bool),
+        paging: Paging,
+    ) -> Result<InboxRows, Problem> {
         let center = self.state.center();
         let rights = self.rights();
         let units = self.principal.units.clone();
-        let mut filter = SessionFilter { limit: paging.limit + 1, units, ..SessionFilter::default() };
+        let mut filter =
+            SessionFilter { limit: paging.limit + 1, units, is_prioritized, ..SessionFilter::default() };
         (filter.after_time, filter.after_session) =
             paging.cursor.as_deref().map(position).transpose()?.unzip();
         filter.queues.extend(queue);
@@ -214,7 +272,7 @@ impl Caller {
             if !is_readable {
                 head.contact.clear();
                 head.tags.clear();
-                head.excerpt = None;
+                (head.excerpt, head.language) = (None, None);
             }
             let live = found.sessions.iter().find(|line| line.id == id).cloned();
             rows.push(InboxRow { head, live, is_readable });

@@ -158,6 +158,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         has_unknown_action: false,
         mentions: Vec::new(),
         excerpt: None,
+        language: None,
         undelivered: Vec::new(),
         channel: None,
         email: None,

@@ -20,11 +20,24 @@ pub struct Requirements {
     /// In the order in which they open. Empty means one tier: the request's queue, without skills.
     #[row(3)]
     pub tiers: Vec<Tier>,
+    /// The part of the request's priority that a tag gave.
+    #[store(4, level = 7)]
+    #[peer(skip)]
+    pub tag_priority: Option<TagPriority>,
+}
+
+/// A tag that raises a conversation's priority.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub struct TagPriority {
+    #[store(1)]
+    pub priority: i32,
+    #[store(2)]
+    pub tag: String,
 }
 
 impl Default for Requirements {
     fn default() -> Self {
-        Self { weight: 1, prefer: None, tiers: Vec::new() }
+        Self { weight: 1, prefer: None, tiers: Vec::new(), tag_priority: None }
     }
 }
 

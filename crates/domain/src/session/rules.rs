@@ -4,6 +4,7 @@
 use holdfast_base::types::{Audience, SessionId, Time};
 use holdfast_config::center::templates::{Budget, Context, TemplateError, first_name};
 use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
+use holdfast_text::language;
 use holdfast_text::masking::Masks;
 
 use crate::contact::ChannelAddress;
@@ -57,6 +58,8 @@ impl Session {
             && (rule.from.is_empty() || rule.from.iter().any(is_from))
             && (is_verified || !rule.verified)
             && (rule.channels.is_empty() || origin.is_some_and(|it| rule.channels.contains(&it.name)))
+            && (rule.languages.is_empty()
+                || rule.languages.iter().any(|it| language::matches(self.language(), it)))
             && (rule.has_tags.is_empty() || has_any(&rule.has_tags))
             && !has_any(&rule.lacks_tags)
             && rule.assignment != if is_assigned { Assignment::Unassigned } else { Assignment::Assigned }
@@ -122,13 +125,15 @@ fn is_sent_from(address: &str, pattern: &str) -> bool {
 pub struct RuleReplay {
     session: Session,
     matched: Vec<usize>,
+    /// The candidates that wait for the contact.
+    deferred: Vec<usize>,
 }
 
 impl RuleReplay {
     /// Starts before the first event.
     #[must_use]
     pub fn new(id: SessionId) -> Self {
-        Self { session: Session::new(id), matched: Vec::new() }
+        Self { session: Session::new(id), matched: Vec::new(), deferred: Vec::new() }
     }
 
     /// The positions of the rules that have matched so far, including disabled ones.
@@ -140,7 +145,11 @@ impl RuleReplay {
     /// Takes the next event. No rule matches in a service that `center` lacks.
     pub fn apply(&mut self, center: &Center, event: &Event) {
         self.session.apply(event);
-        let Some(trigger) = self.session.trigger_of(&event.by, event.audience, &event.what) else { return };
+        let positions = match self.session.trigger_of(&event.by, event.audience, &event.what) {
+            Some(trigger) => self.session.candidate_rules(center, trigger, &event.what),
+            None if matches!(event.what, EventKind::Identified(_)) => std::mem::take(&mut self.deferred),
+            None => return,
+        };
         let Some(service) = center.services.get(self.session.service()) else { return };
         let Some(queue) = center.queues.get(&service.queue) else { return };
         let masks = Masks::default();
@@ -157,8 +166,13 @@ impl RuleReplay {
             masks: &masks,
         };
         let mut budget = Budget::default();
-        for position in self.session.candidate_rules(center, trigger, &event.what) {
+        for position in positions {
             let (_, rule) = &center.rules.all()[position];
+            if self.session.pending_link().is_some() && rules.reads_contact(rule) {
+                self.deferred.retain(|it| *it != position);
+                self.deferred.push(position);
+                continue;
+            }
             if self.session.matches_rule(rule, &rules, event.at, &mut budget) != Ok(true) {
                 continue;
             }

@@ -24,13 +24,15 @@ pub(super) struct Label<'a> {
     pub channel: Option<&'a str>,
     /// The assignee, or the agent of its workbin.
     pub agent: Option<AgentId>,
+    pub priority: i32,
 }
 
 impl<'a> Label<'a> {
     fn bytes(&self) -> Bytes {
         let agent = self.agent.as_ref().map(|agent| agent.0.as_str());
         let fields = [self.is_inbox.then_some("inbox"), self.queue, self.channel, agent];
-        fields.map(Option::unwrap_or_default).join("\0").into()
+        let value = fields.map(Option::unwrap_or_default).join("\0");
+        if self.priority == 0 { value.into() } else { format!("{value}\0{}", self.priority).into() }
     }
 
     pub(super) fn parse(bytes: &'a [u8]) -> Self {
@@ -39,7 +41,8 @@ impl<'a> Label<'a> {
         let is_inbox = next().is_some();
         let queue = next();
         let channel = next();
-        Self { is_inbox, queue, channel, agent: next().map(|name| AgentId(name.to_owned())) }
+        let agent = next().map(|name| AgentId(name.to_owned()));
+        Self { is_inbox, queue, channel, agent, priority: next().and_then(|it| it.parse().ok()).unwrap_or(0) }
     }
 }
 
@@ -58,10 +61,11 @@ impl Hint {
             queue: open.and(head.queue.as_deref()).filter(|_| !head.is_with_bot()),
             channel: head.channel.as_deref(),
             agent: assignee.or_else(|| parked?.agent()).cloned(),
+            priority: head.priority(),
         };
-        // A new assignee or queue changes the value, and so needs a new key. The position stays.
+        // A new assignee, queue or priority changes the value, and so needs a new key. The position stays.
         let assigned = inbox.map(|inbox| inbox.assigned);
-        let labeled = assigned.map_or(Seq(0), |mark| mark.seq);
+        let labeled = inbox.map_or(Seq(0), |inbox| inbox.assigned.seq.max(inbox.ranked));
         let shared = [
             (UnitList::Open, open),
             (UnitList::Unattended, inbox.and_then(|inbox| inbox.unattended)),

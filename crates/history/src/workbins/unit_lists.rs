@@ -1,18 +1,20 @@
 //! Pages and counts of the lists that a whole unit shares.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
-use holdfast_base::types::WorkbinId;
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_base::types::{SessionId, WorkbinId};
 use holdfast_config::center::Center;
 use holdfast_shard_api::parking::{ListCounts, Paging, Selection, UnitList};
 use holdfast_shard_api::{RecordPage, RequestError};
 use holdfast_store::rows::ReadError;
 
 use super::hints::{Hint, Label};
-use super::{COUNT_AGE, ListReader, PAGE_AGE, bounds};
+use super::{CONCURRENT_HEADS, COUNT_AGE, ListReader, PAGE_AGE, bounds};
 use crate::list_rows::{Filter, Key, List, Wanted};
 
 /// The most rows of one list that are counted.
@@ -50,6 +52,9 @@ impl ListReader {
     ) -> Result<RecordPage, RequestError> {
         let (after, limit) = bounds(paging)?;
         let read = async {
+            if selection.is_prioritized {
+                return self.prioritized(center, (list, selection), limit).await;
+            }
             let mut reads = Vec::new();
             for unit in &selection.units {
                 reads.push(self.selected(center, list, unit, selection, after, limit + 1));
@@ -70,6 +75,41 @@ impl ListReader {
             self.shared.unit_pages.get((list, selection.clone(), limit), age, read).await
         };
         page.map_err(|_| RequestError::Unknown)
+    }
+
+    /// Counting reads every row's value, so it also finds these. They lag as much as the counts do.
+    async fn prioritized(
+        &self,
+        center: &Center,
+        (list, selection): (UnitList, &Selection),
+        limit: usize,
+    ) -> Result<RecordPage, ReadError> {
+        let counts =
+            try_join_all(selection.units.iter().map(|unit| self.unit_counts(center, list, unit))).await?;
+        let mut found = Vec::new();
+        for (unit, counts) in selection.units.iter().zip(&counts) {
+            let rows =
+                counts.prioritized.iter().filter(|(_, value)| is_selected(selection, center, unit, value));
+            found.extend(rows.take(limit));
+        }
+        found.sort_by_cached_key(|(_, value)| Reverse(Label::parse(value).priority));
+        let sessions: BTreeSet<SessionId> = found.iter().take(limit).map(|(session, _)| *session).collect();
+        let reads: Vec<_> =
+            sessions.into_iter().map(|session| self.heads.stored_head_and_link(session)).collect();
+        let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
+        let mut heads = Vec::new();
+        for head in stored.into_iter().filter_map(|(head, _)| head) {
+            let wanted = List::Unit(list, head.unit.clone());
+            if let Some(hint) = Hint::of(&head).into_iter().find(|hint| hint.list == wanted)
+                && head.priority() > 0
+                && selection.units.contains(&head.unit)
+                && is_selected(selection, center, &head.unit, &hint.label)
+            {
+                heads.push((hint.key, head));
+            }
+        }
+        heads.sort_by_key(|(key, head)| (Reverse(head.priority()), *key));
+        Ok(RecordPage { heads: heads.into_iter().map(|(_, head)| (head.id, head)).collect(), cursor: None })
     }
 
     /// The selected keys of one unit's list, and where the read stopped.
@@ -122,17 +162,26 @@ impl ListReader {
 
 fn count(center: &Center, unit: &str, rows: Vec<(Key, Bytes)>) -> ListCounts {
     let mut counts = ListCounts { is_partial: rows.len() >= ROWS_COUNTED, ..ListCounts::default() };
-    let mut by_label = BTreeMap::<Bytes, u32>::new();
-    for (_, label) in rows {
-        *by_label.entry(label).or_default() += 1;
+    let mut by_label = BTreeMap::<Bytes, Vec<Key>>::new();
+    for (key, label) in rows {
+        by_label.entry(label).or_default().push(key);
     }
-    for (label, count) in by_label {
-        let Label { queue, channel, agent, .. } = Label::parse(&label);
+    let mut prioritized = Vec::new();
+    for (label, keys) in by_label {
+        let Label { queue, channel, agent, priority, .. } = Label::parse(&label);
+        let count = u32::try_from(keys.len()).unwrap_or(u32::MAX);
+        if priority > 0 {
+            // A copy, so that it does not keep the store's response in memory.
+            let value = Bytes::copy_from_slice(&label);
+            prioritized.extend(keys.into_iter().map(|key| (Reverse(priority), key, value.clone())));
+        }
         let team = center.team_queue(unit, queue, agent.as_ref());
         counts.total += count;
         *counts.teams.entry(team.map(str::to_owned)).or_default() += count;
         *counts.channels.entry(channel.map(str::to_owned)).or_default() += count;
         *counts.agents.entry(agent).or_default() += count;
     }
+    prioritized.sort_unstable();
+    counts.prioritized = prioritized.into_iter().map(|(_, key, value)| (key.session, value)).collect();
     counts
 }

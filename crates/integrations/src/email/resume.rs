@@ -62,6 +62,7 @@ pub(crate) async fn send(shared: &Shared, attempt: &Attempt, notification: &Noti
     let mut body = Body::new(brand(center, service, language));
     push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
     links.iter().for_each(|links| body.push_resume_link(&links.resume));
+    body.push_reference(&notification.conversation);
     // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
     if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
         let Ok(history) = channels.history(attempt.session, first_seq, &[]).await else {

@@ -59,6 +59,7 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
             let (queue, priority, since, consult, weight) = order;
             let tiers = [(queue.clone(), first)].into_iter().chain(later).zip(0_u64..);
             let requirements = Requirements {
+                tag_priority: None,
                 weight: if consult.is_some() { weight } else { weight.max(1) },
                 prefer: last.map(|(agent, duration)| Preference { agent, duration }),
                 tiers: tiers.map(|((queue, skills), n)| Tier { after: n * 10_000, queue, skills }).collect(),

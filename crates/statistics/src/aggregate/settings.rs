@@ -31,8 +31,15 @@ impl<'a> Versions<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Elapsed {
     pub clock: u64,
-    /// The part within the service's opening hours.
+    /// The part within opening hours.
     pub business: u64,
+}
+
+impl Elapsed {
+    fn between(from: Time, to: Time, hours: Option<&Hours>) -> Self {
+        let clock = to.since(from);
+        Self { clock, business: hours.filter(|_| clock > 0).map_or(clock, |hours| hours.open_time(from, to)) }
+    }
 }
 
 /// The settings of one service.
@@ -71,9 +78,17 @@ impl<'a> Settings<'a> {
     }
 
     pub(super) fn elapsed(&self, from: Time, to: Time) -> Elapsed {
-        let clock = to.since(from);
-        let hours = self.hours.filter(|_| clock > 0);
-        Elapsed { clock, business: hours.map_or(clock, |hours| hours.open_time(from, to)) }
+        Elapsed::between(from, to, self.hours)
+    }
+
+    /// The time that a reply in this queue took, in the hours that its deadline counts.
+    pub(super) fn reply_time(&self, queue: Option<&str>, from: Time, to: Time) -> Elapsed {
+        let hours = self.versions.find(|center| {
+            let service = center.services.get(self.service)?;
+            let is_known = queue.is_none_or(|name| center.queues.contains_key(name));
+            is_known.then(|| center.reply_hours(service, queue))
+        });
+        Elapsed::between(from, to, hours.unwrap_or(self.hours))
     }
 
     /// A queue that neither version has gets the default thresholds.

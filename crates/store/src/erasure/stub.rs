@@ -85,6 +85,7 @@ impl Stub {
             has_unknown_action: false,
             mentions: Vec::new(),
             excerpt: None,
+            language: None,
             channel,
             undelivered: Vec::new(),
             follow_up: None,

@@ -283,6 +283,12 @@ inbox = true
 # A signed-in customer continues their chat on another device.
 resume_by_identity = true
 
+# A conversation with this tag is listed first, and is due within an hour.
+[tag.urgent]
+title = "Urgent"
+priority = 10
+reply_target = "1h"
+
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]
 # Agents read and search the conversations of their colleagues.

@@ -56,6 +56,8 @@ pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -
         unattended: Some(mark),
         unread: None,
         wait: None,
+        urgency: None,
+        ranked: Seq(0),
     };
     let assigned = Mark { at, seq: Seq(2) };
     let taken = Inbox { assignee: Some(agent.clone()), assigned, unattended: None, ..arrived.clone() };

@@ -195,12 +195,12 @@ async fn the_newest_of_1000_conversations_is_first_while_it_has_a_priority() {
     let body = json!({"service": "team", "text": "Hello"});
     let session = text(&call(&cluster.nodes[0].public, "/v1/sessions", "", body).await["session"]);
     cluster.pass(600_000).await;
-    let a0 = cluster.token_of("a0").await;
-    call(staff, &format!("/v1/sessions/{session}/pull"), &a0, json!({})).await;
+    let token = cluster.token_of("a2").await;
+    call(staff, &format!("/v1/sessions/{session}/pull"), &token, json!({})).await;
     for (change, is_first) in [("add", true), ("remove", false)] {
         call(staff, &format!("/v1/sessions/{session}/tags"), KEY, json!({change: ["vip"]})).await;
         cluster.pass(10_000).await;
-        for view in ["open", "mine&agent=a0"] {
+        for view in ["open", "mine&agent=a2"] {
             let page = cluster.get(&format!("/v1/inbox?view={view}&order=priority")).await;
             assert_eq!(page["entries"][0]["session"] == session, is_first, "{view}");
         }

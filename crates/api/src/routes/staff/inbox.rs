@@ -67,6 +67,18 @@ struct InboxEntry<'a> {
     #[schema(required)]
     workbin: Option<String>,
     tags: &'a [String],
+    /// The queue's or step's priority plus the tag's, in the inbox or while it waits. Absent if it is 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    priority: Option<i32>,
+    /// The conversation's or contact's tag that raises the priority, even if the conversation is not `readable`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    priority_tag: Option<&'a str>,
+    /// The customer's language, such as `fr` or `fr-FR`. Absent if it is unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    language: Option<&'a str>,
     /// Whether the customer's current wait has missed a reply deadline.
     overdue: bool,
     /// Whether the caller may read it without taking it. If not, `tags` is empty.
@@ -142,12 +154,16 @@ enum InboxStatus {
 /// first page of `mine` adds all conversations that the agent holds. A page may lag by a moment, and can be
 /// short or empty and still have a `cursor`.
 ///
+/// `order` is `time` (the default) or `priority`. With `priority`, the first page of `mine`, `waiting`,
+/// `unattended` and `open` starts with the conversations that have a positive priority, the highest first, and
+/// adds up to 200 of them beyond `limit`. Later pages may repeat them.
+///
 /// `contact_of` replaces the view by one page: the other conversations in the team inbox, open or snoozed,
 /// that have the contact of this conversation.
 #[utoipa::path(get, path = "/v1/inbox", tag = "inbox",
     params(("view" = Option<String>, Query), ("agent" = Option<String>, Query),
         ("queue" = Option<String>, Query), ("contact_of" = Option<String>, Query),
-        ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
+        ("order" = Option<String>, Query), ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed")))]
 async fn list_inbox(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let view = params.choice("view", &VIEWS)?.unwrap_or(InboxView::Mine);
@@ -159,9 +175,14 @@ async fn list_inbox(state: SharedState, caller: Caller, params: Params) -> Resul
     let queue = params.text("queue").filter(|name| !name.is_empty()).map(str::to_owned);
     let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX);
     let paging = Paging { limit, cursor: params.text("cursor").map(str::to_owned) };
+    let by_priority = params.choice("order", &[("time", false), ("priority", true)])?.unwrap_or(false);
+    let is_ranked = !matches!(view, InboxView::Parked | InboxView::FollowUp | InboxView::All);
     let invalid = || Problem::field(Code::MalformedQuery, "contact_of", "`contact_of` must be a session ID.");
     let page = match params.text("contact_of") {
         Some(text) => caller.inbox_of_contact(SessionId::parse(text).ok_or_else(invalid)?, limit).await?,
+        None if by_priority && is_ranked && paging.cursor.is_none() => {
+            caller.inbox_page_by_priority(view, (agent, queue), limit).await?
+        }
         None => caller.inbox_page(view, (agent, queue), paging).await?,
     };
     let entries = page.rows.iter().map(|row| entry(row, &caller, state.runtime.now())).collect();
@@ -229,6 +250,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
     let wait = inbox.and_then(|it| it.wait);
     let preview = excerpt.and_then(|it| it.preview.as_ref());
     let unread = inbox.map_or(parking.is_some_and(|it| it.unread), |it| it.unread.is_some());
+    let (priority, priority_tag) = row.priority();
     InboxEntry {
         session: head.id.to_string(),
         seq: head.seq.0,
@@ -241,6 +263,9 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
         agent: agent.map(|agent| agent.0.as_str()),
         workbin: parking.and_then(|parking| parking.workbin.as_ref()).map(ToString::to_string),
         tags: &head.tags,
+        priority: Some(priority).filter(|priority| *priority != 0),
+        priority_tag,
+        language: head.language.as_deref(),
         overdue: live.is_some_and(|line| line.overdue.is_some()) || wait.is_some_and(|it| it.due <= now),
         readable: row.is_readable,
         unread,

@@ -2,7 +2,7 @@
 //! the result in an `InboxChanged`, which adds the customer's wait and what depends on the configuration.
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Time};
+use holdfast_base::types::{AgentId, Seq, Time};
 
 use crate::session::event::{
     Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, Target, UnparkReason,
@@ -36,6 +36,7 @@ impl Session {
         if let EventKind::Note { mentions, .. } = &event.what {
             mentions.iter().for_each(|agent| self.add_mention(agent, mark));
         } else if let EventKind::RuleApplied(applied) = &event.what {
+            self.line.routed = self.line.routed.take().or_else(|| applied.queue.clone());
             self.inbox.rule_replies.extend(applied.has_replied.then(|| applied.rule.clone()));
             self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
         } else if let EventKind::Data { set, removed } = &event.what
@@ -56,7 +57,7 @@ impl Session {
                 self.apply_inbox_changed(changed, mark);
             } else if changed.why == InboxReason::WithBot {
                 self.inbox.deferred_rules.clear();
-                self.inbox.with_bot = Some(Box::new(Inbox::of_bot(with_bot.as_deref(), changed.wait, mark)));
+                self.inbox.with_bot = Some(Box::new(Inbox::of_bot(with_bot.as_deref(), changed, mark)));
             }
             return;
         } else if matches!(event.what, EventKind::Transferred(Target::Step { .. }) | EventKind::Closed { .. })
@@ -175,6 +176,8 @@ impl Session {
             unattended: since(changed.is_unattended, before.and_then(|it| it.unattended)),
             unread: since(changed.is_unread, unread),
             wait: changed.wait,
+            urgency: changed.urgency.clone(),
+            ranked: Inbox::ranked(before, changed, mark),
         }));
         self.inbox.unreported = None;
         if before.is_none() && changed.is_open {
@@ -236,10 +239,26 @@ impl Session {
 
 impl Inbox {
     /// The state of a conversation that is with the bot. It is unattended while its customer waits.
-    fn of_bot(before: Option<&Self>, wait: Option<InboxWait>, mark: Mark) -> Self {
+    fn of_bot(before: Option<&Self>, changed: &InboxChanged, mark: Mark) -> Self {
+        let (wait, urgency) = (changed.wait, changed.urgency.clone());
+        let ranked = Self::ranked(before, changed, mark);
         let listed = before.map_or(mark, |it| it.assigned);
         let unattended = wait.map(|_| before.and_then(|it| it.unattended).unwrap_or(mark));
-        Self { assignee: None, assigned: listed, open: Some(listed), unattended, unread: None, wait }
+        Self {
+            assignee: None,
+            assigned: listed,
+            open: Some(listed),
+            unattended,
+            unread: None,
+            wait,
+            urgency,
+            ranked,
+        }
+    }
+
+    fn ranked(before: Option<&Self>, changed: &InboxChanged, mark: Mark) -> Seq {
+        let (priority, ranked) = before.map_or((0, Seq(0)), |it| (it.priority(), it.ranked));
+        if priority == changed.urgency.as_ref().map_or(0, |it| it.priority) { ranked } else { mark.seq }
     }
 
     /// Starts a wait without a deadline. The next report replaces it if the customer waits.

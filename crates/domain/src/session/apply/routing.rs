@@ -33,6 +33,8 @@ impl Session {
             self.line.wait_from = event.at;
             self.line.avoid.clear();
         }
+        // The place keeps the queue's or step's part, because the tags may change.
+        let priority = priority.saturating_sub(self.queued_priority().1.map_or(0, |it| it.priority));
         self.line.place = Some(QueueEntry { queue: queue.to_owned(), priority, since });
         self.line.waiting = matches!(self.phase, Phase::Online | Phase::Offline);
         self.line.changed = event.seq;

@@ -1,9 +1,9 @@
 //! Links a conversation to its contact, and holds back a flow that depends on the result.
 
 use holdfast_base::types::{Audience, Previous, Time};
-use holdfast_config::center::ServiceText;
 use holdfast_config::center::flow::steps::{Step, StepAction};
-use holdfast_config::center::flow::templates::{Context, is_template};
+use holdfast_config::center::flow::templates::{Context, SPEAKS, is_template};
+use holdfast_config::center::{Rule, ServiceText};
 use jiff::Timestamp;
 
 use crate::session::decide::custom_flow::Move;
@@ -16,7 +16,7 @@ use crate::session::{DecisionContext, Phase, Rejection, Session};
 const WAIT_MAX: u64 = 500;
 
 /// The template variables that come from the contact.
-const VARIABLES: [&str; 3] = ["contact_id", "contact_tags", "previous"];
+const VARIABLES: [&str; 4] = ["contact_id", "contact_tags", "previous", SPEAKS];
 
 /// The texts that the default flow can send before the customer is queued.
 const FIRST_TEXTS: [ServiceText; 4] =
@@ -31,10 +31,12 @@ impl DecisionBuilder<'_> {
         let known = self.state.contact.link.as_deref();
         // Staff changed the link while this result was on its way.
         let newer = known.filter(|known| known.stamp > result.stamp);
-        let link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
+        let mut link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
+        let language = link.language.take();
         let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covers);
         if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
             self.system(Audience::Staff, EventKind::Identified(link));
+            self.store_language(language.as_deref());
             self.refresh_preference();
         }
         Ok(())
@@ -76,8 +78,19 @@ impl Session {
         Some(since.plus(WAIT_MAX)).filter(|until| self.last_at < *until)
     }
 
-    /// Whether the move enters a step of a flow that uses the contact or prefers the previous agent.
+    /// Whether the flow has yet to start, and can still be held for the rules that read the contact.
+    pub(in crate::session::decide) fn is_before_flow(&self) -> bool {
+        self.flow.is_none() && self.paused().is_none()
+    }
+
+    /// Whether the move enters a step of a flow that uses the contact or prefers the previous agent, or starts
+    /// the flow of a service with a rule that reads the contact.
     fn depends_on_contact(&self, next: &Next<'_>, rules: &DecisionContext<'_>) -> bool {
+        let reads_contact =
+            |rule: &Rule| !rule.disabled && rule.covers(self.service()) && rules.reads_contact(rule);
+        if self.is_before_flow() && rules.center.rules.all().iter().any(|(_, rule)| reads_contact(rule)) {
+            return true;
+        }
         if let Some(position) = self.flow_position(rules) {
             let uses_contact = |step| step_uses_contact(step, rules);
             let greets = position.place.is_none();
@@ -108,6 +121,14 @@ impl Session {
     ) {
         let link = self.contact.link.as_deref();
         put_link(context, link, link.and_then(|link| link.previous.as_ref()), rules);
+    }
+}
+
+impl DecisionContext<'_> {
+    /// Whether the rule's condition needs the directory's result.
+    pub(crate) fn reads_contact(&self, rule: &Rule) -> bool {
+        self.has_level(7)
+            && (!rule.languages.is_empty() || rule.condition.as_deref().is_some_and(mentions_contact))
     }
 }
 

@@ -43,14 +43,14 @@ impl Session {
             (DeadlineKind::FirstReply, deadlines.first_reply?)
         };
         if !state.reported {
-            return Some((after_open_time(rules, wait_from, length)?, ReplyTimer::Missed(kind)));
+            return Some((self.after_open_time(rules, wait_from, length)?, ReplyTimer::Missed(kind)));
         }
         // A bot cannot meet the deadline, so it keeps the conversation until it hands over.
         let is_bot = self.assigned().is_some_and(|(agent, _)| rules.is_bot(agent));
         if deadlines.on_missed != Some(OnMissed::Requeue) || is_bot || self.removable_agent().is_none() {
             return None;
         }
-        Some((after_open_time(rules, state.assigned_at?, length)?, ReplyTimer::Requeue))
+        Some((self.after_open_time(rules, state.assigned_at?, length)?, ReplyTimer::Requeue))
     }
 
     /// This is never later than the idle alert, because an assignment restarts the idle timer.
@@ -67,17 +67,18 @@ impl Session {
         let (agent, _) = self.assigned().filter(|_| self.deadlines.requeues < REQUEUES_MAX)?;
         self.party_of(agent)
     }
-}
 
-/// The time at which the service has been open for `length` milliseconds since `from`.
-pub(in crate::session::decide) fn after_open_time(
-    rules: &DecisionContext<'_>,
-    from: Time,
-    length: u64,
-) -> Option<Time> {
-    match rules.service.hours.as_ref().and_then(|name| rules.center.hours.get(name)) {
-        Some(hours) => hours.after_open_time(from, length),
-        None => Some(from.plus(length)),
+    /// The time at which `length` milliseconds of its reply hours have passed since `from`.
+    pub(super) fn after_open_time(
+        &self,
+        rules: &DecisionContext<'_>,
+        from: Time,
+        length: u64,
+    ) -> Option<Time> {
+        match rules.center.reply_hours(rules.service, self.place()) {
+            Some(hours) => hours.after_open_time(from, length),
+            None => Some(from.plus(length)),
+        }
     }
 }
 

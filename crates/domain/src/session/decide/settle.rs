@@ -43,6 +43,8 @@ pub(super) enum Next<'a> {
         queue: String,
         priority: i32,
     },
+    /// The tags of a waiting conversation give another priority.
+    Prioritize,
     /// Silent monitoring has started or stopped.
     Watched(bool),
     Flow(Command<'a>),
@@ -78,6 +80,7 @@ impl Session {
             .or_else(|| self.deferral_due(rules).map(Next::Defer))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
             .or_else(|| self.inbox_move(rules).map(Next::Inbox))
+            .or_else(|| self.has_outdated_priority(rules).then_some(Next::Prioritize))
             .or_else(|| {
                 let is_outdated = self.completion()?.is_interrupted || self.check_may_close(None).is_err();
                 is_outdated.then_some(Next::CancelCompletion)
@@ -112,18 +115,20 @@ impl Session {
     /// customer gets the priority of the queue in which they belong. The customer is not moved while an offer
     /// to an agent is open.
     fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
-        if self.flow_position(rules).is_some() {
+        let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
+        // A flow keeps the queue of its step, unless a rule has replaced it.
+        if self.flow_position(rules).is_some()
+            && (self.line.sent || self.routed(&place.queue, rules) == place.queue)
+        {
             return None;
         }
-        let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
         let queues = &rules.center.queues;
         let is_sent = self.line.sent && queues.contains_key(&place.queue);
-        let queue = if is_sent { &place.queue } else { &rules.service.queue };
+        let queue = if is_sent { &place.queue } else { self.routed(&rules.service.queue, rules) };
         let priority = queues.get(queue)?.priority;
-        let is_right = place.queue == *queue
-            && place.priority == priority
-            && self.has_current_requirements(queue, rules);
-        (!is_right).then(|| Next::Move { queue: queue.clone(), priority })
+        let is_right =
+            place.queue == queue && place.priority == priority && self.has_current_requirements(queue, rules);
+        (!is_right).then(|| Next::Move { queue: queue.to_owned(), priority })
     }
 
     /// Tells agents about silent monitoring, if the conversation's unit has the setting
@@ -199,13 +204,12 @@ impl Session {
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
             rules.service.hours.as_ref().is_some_and(|it| position.flow.checks_hours(it))
         };
-        let of_step = match self.custom_step(rules) {
-            Some(Step { verb: StepAction::Queue(line), .. }) => {
-                rules.center.queues.get_key_value(&line.queue)
-            }
-            Some(_) | None => None,
+        let heading = match self.custom_step(rules) {
+            Some(Step { verb: StepAction::Queue(line), .. }) => &line.queue,
+            Some(_) | None => &rules.service.queue,
         };
-        let (queue, (waiting, staffed)) = match of_step.filter(|(name, _)| **name != rules.service.queue) {
+        let heading = rules.center.queues.get_key_value(self.routed(heading, rules));
+        let (queue, (waiting, staffed)) = match heading.filter(|(name, _)| **name != rules.service.queue) {
             Some((name, queue)) => (queue, rules.queues.queue(name)),
             None => (rules.queue, (rules.waiting, rules.staffed)),
         };
@@ -237,6 +241,7 @@ impl DecisionBuilder<'_> {
                 Next::Consult(next) => self.move_consult(next),
                 Next::Leave(party) => self.end_stay(party),
                 Next::Move { queue, priority } => self.wait_in(queue, priority),
+                Next::Prioritize => self.requeue_with_priority(),
                 Next::Watched(is_watched) => self.record_monitoring(is_watched),
                 Next::Flow(command) => self.perform(command),
                 Next::CustomFlow(next) => self.perform_move(next),
@@ -336,7 +341,7 @@ impl DecisionBuilder<'_> {
     fn queue(&mut self, queue: &str, priority: i32) {
         let (queue, priority) = match &self.state.line.place {
             Some(place) => (place.queue.clone(), place.priority),
-            None => (queue.to_owned(), priority),
+            None => (self.state.routed(queue, self.rules).to_owned(), priority),
         };
         self.wait_in(queue, priority);
     }

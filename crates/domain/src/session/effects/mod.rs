@@ -116,7 +116,7 @@ impl Session {
         }
         let what = Effect::Seek(Box::new(RoutingRequest {
             queue: place.queue.clone(),
-            priority: place.priority,
+            priority: self.queued_priority().0,
             since: place.since,
             prefer: line.prefer.clone(),
             avoid: line.avoid.clone(),

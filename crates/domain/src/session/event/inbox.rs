@@ -19,6 +19,32 @@ pub struct InboxChanged {
     pub is_unattended: bool,
     #[store(6)]
     pub wait: Option<InboxWait>,
+    #[store(7, level = 7)]
+    pub urgency: Option<Box<Urgency>>,
+}
+
+/// What the queue and the tags mean for an inbox conversation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct Urgency {
+    /// The queue's or step's priority plus the tag's.
+    #[store(1, level = 7)]
+    pub priority: i32,
+    /// The conversation's or contact's tag with the highest priority.
+    #[store(2, level = 7)]
+    pub tag: Option<String>,
+    /// The reply target, if they change it.
+    #[store(3, level = 7)]
+    pub target: Option<u64>,
+    /// The queue's own hours.
+    #[store(4, level = 7)]
+    pub hours: Option<String>,
+}
+
+impl Urgency {
+    /// The part on which deadlines depend.
+    pub(crate) fn reply_terms(urgency: Option<&Self>) -> (Option<u64>, Option<&str>) {
+        urgency.map_or((None, None), |it| (it.target, it.hours.as_deref()))
+    }
 }
 
 /// What changed an inbox conversation.
@@ -43,6 +69,8 @@ pub enum InboxReason {
     #[store(9)] WithBot,
     /// It is no longer with the bot, because it was queued for offers or parked outside the inbox.
     #[store(10)] Routed,
+    /// Its priority or its reply time changed.
+    #[store(11, level = 7)] Prioritized,
 }
 
 impl InboxChanged {
@@ -53,7 +81,7 @@ impl InboxChanged {
     }
 }
 
-/// A period in which a conversation needs an action of staff. Its deadlines are fixed when it starts.
+/// A period in which a conversation needs an action of staff. Its deadlines change only with its [`Urgency`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct InboxWait {
     #[store(1)]
@@ -103,6 +131,9 @@ pub struct RuleApplied {
     /// directory. Nobody sees such an event.
     #[store(5)]
     pub is_deferred: bool,
+    /// The queue that it chose by the language, which takes the place of the service's own.
+    #[store(6, level = 7)]
+    pub queue: Option<String>,
 }
 
 not_redacted!(InboxChanged, RuleApplied, Seen);

@@ -197,7 +197,9 @@ impl Session {
                 && emails.is_some_and(|emails| self.target(emails.target).is_some()),
             is_parked: self.paused().is_some(),
             within: if self.inbox().is_some() {
-                service.reply_target
+                // A tag's target is internal.
+                let queue = center.queues.get(self.place().unwrap_or(&service.queue));
+                queue.and_then(|queue| queue.reply_target).or(service.reply_target)
             } else if self.deadlines.replied {
                 deadlines.next_reply
             } else {

@@ -12,6 +12,9 @@ use crate::session::email::EmailLinks;
 use crate::session::event::Reopened;
 use crate::session::{FollowUp, FollowUpReason, Inbox, Mentioned};
 
+/// The longest language tag that a head stores.
+const LANGUAGE_BYTES: usize = 35;
+
 /// The state of a record.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
@@ -118,6 +121,9 @@ pub struct Head {
     /// Set in a service with the inbox.
     #[store(139, default)]
     pub excerpt: Option<Box<Excerpt>>,
+    /// The customer's language, if it is known.
+    #[store(140, default)]
+    pub language: Option<String>,
     /// The channels and webhooks to which a delivery has failed.
     #[store(240)]
     #[show]
@@ -132,6 +138,12 @@ impl Head {
     #[must_use]
     pub fn first_of_thread(&self) -> SessionId {
         self.thread.unwrap_or(self.id)
+    }
+
+    /// Its priority in the inbox.
+    #[must_use]
+    pub fn priority(&self) -> i32 {
+        self.inbox.as_deref().map_or(0, Inbox::priority)
     }
 
     /// The topic of its email thread.
@@ -177,6 +189,7 @@ impl Head {
         Reopened {
             last_agent: self.last_agent.clone(),
             waiting_since: self.follow_up_wait(),
+            language: self.language.clone(),
             ..Reopened::new(self.thread.unwrap_or(self.id), self.id)
         }
     }
@@ -254,6 +267,9 @@ impl Session {
             has_unknown_action: self.unresolved_action().is_some(),
             mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
+            language: Some(self.language())
+                .filter(|it| (1..=LANGUAGE_BYTES).contains(&it.len()))
+                .map(str::to_owned),
             erased: false,
         }
     }

@@ -5,7 +5,7 @@ use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::{AgentId, Alert, InboxAlert, Seq, Time};
 use holdfast_config::center::Center;
 
-use crate::session::event::{InboxReason, InboxWait};
+use crate::session::event::{InboxReason, InboxWait, Urgency};
 use crate::session::{Phase, Session};
 
 /// The userdata key of a conversation that was completed as spam.
@@ -43,6 +43,19 @@ pub struct Inbox {
     pub unread: Option<Mark>,
     #[store(6)]
     pub wait: Option<InboxWait>,
+    #[store(7, level = 7)]
+    pub urgency: Option<Box<Urgency>>,
+    /// The last change of its priority.
+    #[store(8, level = 7)]
+    pub ranked: Seq,
+}
+
+impl Inbox {
+    /// Lists and assignment put a higher one first.
+    #[must_use]
+    pub fn priority(&self) -> i32 {
+        self.urgency.as_ref().map_or(0, |it| it.priority)
+    }
 }
 
 /// A mention that its agent has not seen.
@@ -82,7 +95,8 @@ pub(crate) struct InboxState {
     /// The rules that have sent their reply.
     #[store(12, default)]
     pub(crate) rule_replies: Vec<String>,
-    /// The rules that act when it enters the inbox, unless a bot gets it first.
+    /// The rules that act when it enters the inbox, unless a bot gets it first. Those that read the contact
+    /// have not been evaluated yet.
     #[store(13, default)]
     pub(crate) deferred_rules: Vec<String>,
     /// Whether staff have left it unassigned in a queue. Only an escalation then moves it.

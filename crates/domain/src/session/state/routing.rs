@@ -45,6 +45,9 @@ pub(crate) struct RoutingState {
     /// When the wait in this queue began. Only requirements need it, so it is set only with them.
     #[store(161)]
     pub(crate) queued_at: Option<Time>,
+    /// The queue that a rule chose in place of the service's own.
+    #[store(170, level = 7)]
+    pub(crate) routed: Option<String>,
 }
 
 /// A position in a queue.

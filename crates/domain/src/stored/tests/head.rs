@@ -37,6 +37,7 @@ fn full() -> Head {
         has_unknown_action: false,
         mentions: Vec::new(),
         excerpt: None,
+        language: None,
         undelivered: Vec::new(),
         channel: None,
         email: None,

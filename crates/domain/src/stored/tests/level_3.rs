@@ -16,7 +16,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
     let skills = || [("contracts".to_owned(), 3)].into();
     let prefer = Some(Preference { agent: eve(), duration: 120_000 });
     let tiers = vec![Tier { after: 45_000, queue: queue(), skills: skills() }];
-    let requirements = Some(Box::new(Requirements { weight: 2, prefer, tiers }));
+    let requirements = Some(Box::new(Requirements { weight: 2, prefer, tiers, tag_priority: None }));
     let reasons = Some(Box::new(Reasons {
         tier: 1,
         ahead: 2,

@@ -220,6 +220,7 @@ fn inbox() -> [(&'static str, Event); 3] {
         is_unread: true,
         is_unattended: true,
         wait: Some(wait),
+        urgency: None,
     };
     [
         ("inbox-changed", sample(EventKind::InboxChanged(Box::new(changed)))),
@@ -245,8 +246,14 @@ fn corrections() -> [(&'static str, Event); 3] {
 
 fn rule_applied() -> (&'static str, Event) {
     let (rule, title) = ("refunds".into(), "Tag refunds".into());
-    let applied =
-        RuleApplied { rule, title, skipped: vec!["assign".into()], has_replied: true, is_deferred: true };
+    let applied = RuleApplied {
+        rule,
+        title,
+        skipped: vec!["assign".into()],
+        has_replied: true,
+        is_deferred: true,
+        queue: None,
+    };
     ("rule-applied", sample(EventKind::RuleApplied(Box::new(applied))))
 }
 

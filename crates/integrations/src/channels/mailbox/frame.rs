@@ -117,6 +117,7 @@ impl Channels {
             body.push_rating_question();
             body.push_scores(self.rating_url(center, conversation).as_deref());
         }
+        body.push_reference(conversation);
         // A forger could use the quote of an automatic email to send spam.
         if envelope.map_or(message.by_agent, |it| it.has_quote) {
             body.push_quote(&self.history(conversation.id(), message.event.seq, copied).await.ok()?);

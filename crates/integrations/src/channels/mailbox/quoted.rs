@@ -15,7 +15,7 @@ use holdfast_shard_api::{EventPage, RequestError};
 use super::capabilities;
 use crate::channels::outgoing::content;
 use crate::channels::{Channels, system};
-use crate::email::template::{Brand, forward_to_plain, to_plain};
+use crate::email::template::{Brand, forward_to_plain, reference_line, to_plain};
 use crate::email::{channel, resume};
 
 /// Events before the answered email that are read.
@@ -38,10 +38,12 @@ impl Channels {
         let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);
         let read = async {
             let page = self.router.page(system(), session, Seq(from), PAGE_EVENTS).await?;
-            let brand = self.brand_of(session, (token.thread != Thread::Web).then_some(mailbox)).await?;
-            Ok::<_, RequestError>((page, brand, self.history(session, Seq(token.seq.into()), &[]).await?))
+            let (brand, reference) =
+                self.brand_of(session, (token.thread != Thread::Web).then_some(mailbox)).await?;
+            let history = self.history(session, Seq(token.seq.into()), &[]).await?;
+            Ok::<_, RequestError>((page, brand, reference, history))
         };
-        let (page, brand, history) = match read.await {
+        let (page, brand, reference, history) = match read.await {
             Ok(read) => read,
             Err(RequestError::Rejected(_)) => return Some(email),
             Err(_) => {
@@ -53,7 +55,7 @@ impl Channels {
         let compare = move || {
             let mut known = brand.as_ref().map(Brand::known_opening).unwrap_or_default();
             known.extend(known_texts(&page, &mailbox));
-            known.extend(brand.iter().flat_map(|brand| brand.known_ending(&history)));
+            known.extend(brand.iter().flat_map(|brand| brand.known_ending(reference.clone(), &history)));
             // A rating's signature follows its links.
             known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
             if let Ok(body) = &mut email.body {
@@ -64,20 +66,20 @@ impl Channels {
         self.blocking(compare).await
     }
 
-    /// The template of a conversation's emails from this mailbox, or else of its resume emails.
+    /// The template of a conversation's emails from this mailbox, or else of its resume emails, and their reference.
     async fn brand_of(
         &self,
         session: SessionId,
         mailbox: Option<&Mailbox>,
-    ) -> Result<Option<Brand>, RequestError> {
+    ) -> Result<(Option<Brand>, Option<String>), RequestError> {
         let summary = self.router.summary(system(), session).await?;
         let center = self.router.center();
-        let language = summary.data.get("customer.language").or_else(|| summary.head.contact.get("language"));
-        let language = language.map_or("", String::as_str);
-        Ok(center.services.get(&summary.head.service).map(|service| match mailbox {
+        let language = summary.language();
+        let brand = center.services.get(&summary.head.service).map(|service| match mailbox {
             Some(mailbox) => channel::brand(&center, service, mailbox, language),
             None => resume::brand(&center, service, language),
-        }))
+        });
+        Ok((brand, reference_line(&summary.data)))
     }
 }
 

@@ -7,12 +7,14 @@ mod forward;
 mod layout;
 mod words;
 
+use std::collections::BTreeMap;
+
 use holdfast_base::types::{PartyId, Time};
 use holdfast_channel_adapters::Markup;
 use holdfast_channel_adapters::render::{html, markdown};
 use holdfast_config::center::Center;
-use holdfast_domain::session::Session;
 use holdfast_domain::session::forward::split;
+use holdfast_domain::session::{Session, reference};
 use jiff::Timestamp;
 use lettre::message::{MultiPart, SinglePart};
 
@@ -114,6 +116,14 @@ impl Body {
         self.push_button(&label, url);
     }
 
+    /// Precedes the quote, because mail programs fold only a quote that ends the email.
+    pub(crate) fn push_reference(&mut self, conversation: &Session) {
+        if let Some(line) = reference_line(conversation.data()) {
+            self.html.push(format!(r#"<div style="{MUTED}">{}</div>"#, html::escape(&line)));
+            self.plain.push(line);
+        }
+    }
+
     pub(crate) fn push_unsubscribe_link(&mut self, url: &str) {
         let label = &self.brand.unsubscribe_label;
         let link = format!(
@@ -169,6 +179,11 @@ impl Quoted {
     }
 }
 
+/// It has no words, so it fits every language.
+pub(crate) fn reference_line(data: &BTreeMap<String, String>) -> Option<String> {
+    data.get(reference::KEY).map(|reference| format!("#{reference}"))
+}
+
 fn marked(heading: &str, text: &str) -> String {
     format!("{heading}\n> {}", text.replace('\n', "\n> "))
 }
@@ -180,11 +195,12 @@ impl Brand {
     }
 
     /// What may follow the signature, in its order. The scores are one text, so that a typed score is new.
-    pub(crate) fn known_ending(&self, history: &[Quoted]) -> Vec<String> {
+    pub(crate) fn known_ending(&self, reference: Option<String>, history: &[Quoted]) -> Vec<String> {
         let scores = |url: &str| (1..=5).map(|it| format!("{it}: {url}")).collect::<Vec<_>>().join("\n");
         let hint = words::reply_with_number(&self.language).to_owned();
         let mut known = vec![to_plain(&self.rating_question, ""), scores(ANY_URL), scores(""), hint];
         known.extend([self.resume_label.clone(), ANY_URL.to_owned()]);
+        known.extend(reference);
         for (heading, text) in history.iter().take(QUOTED.0 * 2).map(Quoted::render) {
             known.extend([marked(&heading, &text), format!("{heading}\n{text}")]);
         }

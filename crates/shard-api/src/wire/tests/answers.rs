@@ -168,6 +168,7 @@ fn a_head() -> Head {
         has_unknown_action: false,
         mentions: Vec::new(),
         excerpt: None,
+        language: None,
         undelivered: Vec::new(),
         channel: None,
         email: None,
@@ -277,6 +278,8 @@ fn an_overview() -> Overview {
         since: Time(1_000),
         waits: Some(Time(1_010)),
         is_offline: false,
+        priority: 0,
+        priority_tag: None,
     };
     let open =
         SessionOverview { agent: Some(ann()), nick: None, waits: None, is_offline: true, ..waits.clone() };

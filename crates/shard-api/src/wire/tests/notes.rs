@@ -240,7 +240,7 @@ fn a_full_request() -> RoutingRequest {
         queue: "shop".into(),
         consult: Some(Seq(7)),
         unit: Some("demo".into()),
-        requirements: Requirements { weight: 2, prefer, tiers: vec![tier] },
+        requirements: Requirements { weight: 2, prefer, tiers: vec![tier], tag_priority: None },
         queued_at: Some(Time(43)),
         exclude: vec![ann()],
         ..RoutingRequest::default()

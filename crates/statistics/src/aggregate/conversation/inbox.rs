@@ -121,7 +121,9 @@ impl Tracker<'_> {
             let vector = self.inbox.ledger.at(reply.at, reply.cell);
             vector.add(Measure::InboxReplies, 1);
             vector.add(Measure::InboxInTime, u64::from(!reply.is_late));
-            self.settings.elapsed(reply.from, reply.at).add_to(vector, Measure::InboxReplyTime);
+            self.settings
+                .reply_time(reply.cell.queue, reply.from, reply.at)
+                .add_to(vector, Measure::InboxReplyTime);
         }
         if !self.session.data().contains_key(SPAM) {
             self.ledger.merge(&self.inbox.ledger);

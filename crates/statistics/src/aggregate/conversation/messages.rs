@@ -121,10 +121,10 @@ impl<'a> Tracker<'a> {
     fn on_agent_message(&mut self, sender: Sender<'a>) {
         let now = self.now;
         let exchange = &mut self.exchange;
-        let settings = &self.settings;
+        let (settings, queue) = (&self.settings, self.queue);
         let vector = self.ledger.at(now, Cell { queue: self.queue, agent: sender.name, bot: None });
         let mut count = |(responses, time), since| {
-            let elapsed = settings.elapsed(since, now);
+            let elapsed = settings.reply_time(queue, since, now);
             vector.add(responses, 1);
             elapsed.add_to(vector, time);
             elapsed

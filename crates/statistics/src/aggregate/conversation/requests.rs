@@ -40,7 +40,9 @@ impl<'a> Tracker<'a> {
         if let Some((since, answer)) = history.first_request().zip(history.first_reply(&self.session)) {
             let vector = self.ledger.at(answer.at, answer.author);
             vector.add(Measure::FirstReplies, 1);
-            self.settings.elapsed(since, answer.at).add_to(vector, Measure::FirstReplyTime);
+            self.settings
+                .reply_time(answer.author.queue, since, answer.at)
+                .add_to(vector, Measure::FirstReplyTime);
         }
         if let Some(at) = closed.filter(|_| history.is_answered()) {
             let agent = history.standing_answers().next_back().and_then(|answer| answer.author.agent);

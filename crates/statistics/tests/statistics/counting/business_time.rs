@@ -55,3 +55,23 @@ fn a_range_across_the_change_is_an_hour_shorter_or_longer() {
         expect(&autumn, Basis::Business, &format!("answered_wait={}", in_autumn * 3600));
     }
 }
+
+#[test]
+fn an_email_that_moves_to_a_team_on_holiday_is_due_after_it() {
+    let tables = "async = true\ninbox = true\nhours = 'office'\nreply_target = '1h'\n\
+        [queue.france]\nunit = 'main'\nhours = 'paris'\nreply_target = '2h'\n\
+        [hours.paris]\nzone = 'Europe/Paris'\nopen = ['mon-fri 09:00-17:00']\nclosed = ['2026-07-14']";
+    let mut center = center(tables);
+    center.level = 7;
+    center.agents.retain(|_, agent| !agent.is_bot);
+    center.agents.values_mut().for_each(|agent| agent.queues.push("france".into()));
+    let from = time("2026-07-14T10:00:00+02:00");
+    // The deadline is at 11:00 on the next day.
+    for (seconds, expected) in [
+        (90_000 - 60, "inbox_in_time=1 inbox_late=0 inbox_reply=7140"),
+        (90_000 + 60, "inbox_in_time=0 inbox_late=1 inbox_reply=7260"),
+    ] {
+        let script = format!("0 phone texts Where?; 60 sam transfers france; {seconds} eve says");
+        expect(&Chat::new(&center, from).run(&script).figures().total(), Basis::Business, expected);
+    }
+}

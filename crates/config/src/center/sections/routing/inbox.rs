@@ -3,7 +3,7 @@
 use holdfast_base::types::{AgentId, Time};
 
 use crate::center::reader::formats::HOUR;
-use crate::center::{Agent, Center, Service, StaffRole};
+use crate::center::{Agent, Center, Hours, Service, StaffRole};
 
 /// The default reply target of emails and left messages.
 const TARGET: u64 = 8 * HOUR;
@@ -29,12 +29,30 @@ impl Center {
         self.is_team_member(agent, unit) && returns_at.is_none_or(|at| at <= now)
     }
 
-    /// The time for a reply in the inbox, in milliseconds of opening hours.
+    /// The time for a reply in the inbox, in milliseconds of [`Self::reply_hours`]: the channel's, else the
+    /// queue's, else the service's. A tag can only shorten it.
     #[must_use]
-    pub fn reply_target(&self, service: &Service, channel: Option<&str>) -> u64 {
+    pub fn reply_target(
+        &self,
+        service: &Service,
+        channel: Option<&str>,
+        queue: Option<&str>,
+        tags: &[String],
+    ) -> u64 {
         let channel = channel.and_then(|name| self.configured_channel(name));
         let default =
             if channel.is_some_and(|it| it.mailbox().is_none()) { MESSENGER_TARGET } else { TARGET };
-        channel.and_then(|it| it.reply_target).or(service.reply_target).unwrap_or(default)
+        let of_queue = queue.and_then(|name| self.queues.get(name)?.reply_target);
+        let target = channel.and_then(|it| it.reply_target).or(of_queue).or(service.reply_target);
+        let of_tags = tags.iter().filter_map(|name| self.tags.get(name)?.reply_target);
+        of_tags.fold(target.unwrap_or(default), u64::min)
+    }
+
+    /// The hours in which deadlines and reports count the time for a reply; `None` for all hours. A conversation
+    /// that has not been queued has those of its service's queue.
+    #[must_use]
+    pub fn reply_hours(&self, service: &Service, queue: Option<&str>) -> Option<&Hours> {
+        let of_queue = self.queues.get(queue.unwrap_or(&service.queue)).and_then(|it| it.hours.as_ref());
+        self.hours.get(of_queue.or(service.hours.as_ref())?)
     }
 }

@@ -129,7 +129,7 @@ pub struct Service {
     #[key(flatten)]
     pub deadlines: ReplyDeadlines,
     /// Time for a reply in the inbox, in opening hours. After half of it the whole team sees the conversation.
-    /// By default 8 hours, or 1 hour on messengers and SMS.
+    /// By default 8 hours, or 1 hour on messengers and SMS. A queue's or channel's value overrides it.
     #[key(DEADLINE, group = Deadlines)]
     pub reply_target: Option<u64>,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.

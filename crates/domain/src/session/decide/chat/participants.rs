@@ -7,6 +7,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
 use crate::contact::signed;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Party, SessionInit};
+use crate::session::reference;
 use crate::session::{Phase, Receipt, Rejection};
 
 impl DecisionBuilder<'_> {
@@ -46,13 +47,19 @@ impl DecisionBuilder<'_> {
         // see.
         let has_excerpt = self.rules.features().inbox;
         let mut created = SessionInit { creator: by.clone(), has_excerpt, ..init.clone() };
+        if self.rules.has_level(7) {
+            let thread = init.reopened.as_ref().map_or(self.state.id, |reopened| reopened.thread);
+            created.data.entry(reference::KEY.to_owned()).or_insert_with(|| reference::of(thread));
+        }
         // What an API key starts is parked, so the earlier conversation keeps the wait.
         let inherits = !matches!(by, Actor::Integration(_));
+        let language = created.reopened.as_mut().and_then(|reopened| reopened.language.take());
         if let Some(reopened) = &mut created.reopened {
             reopened.waiting_since = reopened.waiting_since.filter(|_| inherits).map(|at| at.min(self.now));
         }
         self.push(by.clone(), Audience::Staff, EventKind::Created(created));
         self.first_parties(&by, customer, text);
+        self.store_language(language.as_deref().filter(|_| self.state.known_language().is_none()));
         Ok(())
     }
 

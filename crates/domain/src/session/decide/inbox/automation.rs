@@ -58,7 +58,7 @@ impl DecisionContext<'_> {
 }
 
 impl Session {
-    /// Leaves the fast path only if a rule may match the decision's message.
+    /// Leaves the fast path only if a rule may match the decision's message, or it reveals the language.
     pub(in crate::session::decide) fn with_rules(
         &self,
         decision: Decision,
@@ -69,7 +69,9 @@ impl Session {
             let (_, rule) = &rules.center.rules.all()[position];
             !rule.disabled && self.fits_rule(rule)
         };
-        if !rules.has_rules() || !self.triggered(&decision.drafts, true, rules).into_iter().any(may_match) {
+        let has_match =
+            rules.has_rules() && self.triggered(&decision.drafts, true, rules).into_iter().any(may_match);
+        if !has_match && self.detect_language(&decision.drafts, rules).is_none() {
             return decision;
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
@@ -103,7 +105,7 @@ impl<'a> DecisionBuilder<'a> {
         }
         let mut allowance = Allowance::default();
         let mut runs = Vec::new();
-        for position in self.state.triggered(&self.drafts, true, self.rules) {
+        for position in self.message_rules() {
             runs.extend(self.start_rule(position, &mut allowance));
         }
         self.settle();
@@ -130,6 +132,35 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
+    /// The candidates for a message. While the flow waits for the contact directory, those that read the contact
+    /// are deferred to the decision that ends the wait.
+    fn message_rules(&mut self) -> Vec<usize> {
+        let rules: &'a DecisionContext<'a> = self.rules;
+        let all = rules.center.rules.all();
+        let mut positions = self.state.triggered(&self.drafts, true, rules);
+        if !self.state.is_before_flow() {
+            return positions;
+        }
+        let deferred = self.state.inbox.deferred_rules.clone();
+        let reads_contact =
+            |position: usize| !all[position].1.disabled && rules.reads_contact(&all[position].1);
+        if self.state.contact_deadline(rules).is_none() {
+            positions
+                .extend((0..all.len()).filter(|it| deferred.contains(&all[*it].0) && reads_contact(*it)));
+            positions.sort_unstable();
+            positions.dedup();
+            return positions;
+        }
+        for position in positions.extract_if(.., |position| reads_contact(*position)) {
+            let (name, rule) = &all[position];
+            if !deferred.contains(name) && rule.covers(self.state.service()) {
+                let report = RuleApplied { is_deferred: true, ..Run::new(name, rule).report };
+                self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
+            }
+        }
+        positions
+    }
+
     /// A new conversation's flow may first wait for the contact directory, and so enter the inbox with a later
     /// decision. Remembers the rules of its message until then, and adds them to `runs` at that point.
     fn carry_to_inbox(&mut self, runs: &mut Vec<Run<'a>>) {
@@ -140,7 +171,9 @@ impl<'a> DecisionBuilder<'a> {
         if !deferred.is_empty() && self.drafts.iter().any(enters) {
             for (name, rule) in rules.center.rules.all() {
                 let is_due = deferred.contains(name) && runs.iter().all(|run| run.report.rule != *name);
-                runs.extend((is_due && !rule.disabled).then(|| Run::new(name, rule)));
+                runs.extend(
+                    (is_due && !rule.disabled && !rules.reads_contact(rule)).then(|| Run::new(name, rule)),
+                );
             }
         } else if !runs.is_empty()
             && self.state.is_bound_for_inbox(rules)
@@ -173,6 +206,7 @@ impl<'a> DecisionBuilder<'a> {
             return None;
         }
         let before = self.drafts.len();
+        run.report.queue = self.queue_by_language(rule);
         self.reported(&mut run, |builder, run| builder.label(run, &mut allowance.budget));
         allowance.events += self.drafts.len() - before + EVENTS_PER_EFFECT * rule.inbox_effects();
         Some(run)
@@ -185,7 +219,8 @@ impl<'a> DecisionBuilder<'a> {
             self.system(Audience::Staff, EventKind::RuleApplied(Box::new(run.report.clone())));
         }
         effects(self, run);
-        if run.position.is_none() && self.drafts.len() == position + 1 && run.report.skipped.is_empty() {
+        let is_idle = run.report.skipped.is_empty() && run.report.queue.is_none();
+        if run.position.is_none() && self.drafts.len() == position + 1 && is_idle {
             self.drafts.pop();
             let state = self.state.to_mut();
             state.seq = Seq(state.seq.0 - 1);

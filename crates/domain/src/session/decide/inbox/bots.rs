@@ -36,6 +36,7 @@ impl Session {
     pub(super) fn is_bot_report_due(&self, rules: &DecisionContext<'_>) -> bool {
         let reported = self.with_bot().map(|listed| listed.wait.map(|wait| wait.since));
         reported != self.belongs_to_bot(rules).then(|| self.waiting_since(rules.service))
+            || self.with_bot().is_some_and(|listed| listed.urgency != self.urgency(rules))
     }
 
     /// The wait to report. The bot has half of the reply target, even if the wait is older than its turn.
@@ -115,6 +116,7 @@ impl DecisionBuilder<'_> {
             is_unread: false,
             is_unattended: wait.is_some(),
             wait,
+            urgency: self.state.urgency(self.rules),
         };
         self.system(Audience::Staff, EventKind::InboxChanged(Box::new(changed)));
     }
@@ -126,8 +128,8 @@ impl DecisionBuilder<'_> {
         }
         // A queue entry would start a wait. Without one, the whole unit is its team.
         if self.state.customers_wait(self.rules).is_some() {
-            let queue = self.rules.service.queue.clone();
-            let priority = self.rules.queue.priority;
+            let queue = self.state.routed(&self.rules.service.queue, self.rules).to_owned();
+            let priority = self.rules.center.queues.get(&queue).unwrap_or(self.rules.queue).priority;
             self.system(
                 Audience::Staff,
                 EventKind::Queued { queue, priority, since: self.now, requirements: None },

@@ -11,9 +11,8 @@ use holdfast_base::types::{AgentId, Audience, Role, Time};
 use holdfast_config::center::messaging::Channel;
 
 use super::DecisionBuilder;
-use super::deadlines::after_open_time;
 use crate::session::event::{
-    Actor, DeadlineKind, EventKind, InboxChanged, InboxReason, InboxWait, OfferEnd, UnparkReason,
+    Actor, DeadlineKind, EventKind, InboxChanged, InboxReason, InboxWait, OfferEnd, UnparkReason, Urgency,
 };
 use crate::session::waiting::Trust;
 use crate::session::{DecisionContext, Inbox, Parking, Phase, Session};
@@ -61,7 +60,9 @@ impl Session {
             None => self.is_bot_report_due(rules).then_some(InboxMove::ReportBot),
             Some(inbox) if self.is_parked() && inbox.wait.is_some() => Some(InboxMove::Wake),
             Some(inbox) => {
-                self.inbox.unreported.or_else(|| self.outdated(inbox, rules)).map(InboxMove::Report)
+                let reranked = || (inbox.urgency != self.urgency(rules)).then_some(InboxReason::Prioritized);
+                let why = self.inbox.unreported.or_else(|| self.outdated(inbox, rules));
+                why.or_else(reranked).map(InboxMove::Report)
             }
         }
     }
@@ -101,15 +102,14 @@ impl Session {
         })
     }
 
-    /// The wait to report. `current` keeps its deadlines, unless the loss of a reply may have moved them.
-    fn inbox_wait(
-        &self,
-        current: Option<InboxWait>,
-        why: InboxReason,
-        rules: &DecisionContext<'_>,
-    ) -> Option<InboxWait> {
+    /// The wait to report. The current one keeps its deadlines, unless its reply time has changed or the loss of
+    /// a reply may have moved them.
+    fn inbox_wait(&self, changed: &InboxChanged, rules: &DecisionContext<'_>) -> Option<InboxWait> {
+        let current = changed.wait;
+        let reported = self.inbox().and_then(|inbox| inbox.urgency.as_deref());
         let customers = self.customers_wait(rules);
-        let is_renewed = customers.is_some() && why == InboxReason::Failed;
+        let is_renewed = customers.is_some() && changed.why == InboxReason::Failed
+            || Urgency::reply_terms(reported) != Urgency::reply_terms(changed.urgency.as_deref());
         let of_staff = current.filter(|wait| !wait.is_customers);
         let due = customers.or(of_staff.map(|it| DueWait {
             since: it.since,
@@ -127,7 +127,7 @@ impl Session {
         };
         let wait = inbox.wait.filter(|_| inbox.open.is_some())?;
         if inbox.unattended.is_none() {
-            Some((wait.unattended_at, InboxMove::Report(InboxReason::Unattended)))
+            Some((wait.unattended_at.max(self.last_at), InboxMove::Report(InboxReason::Unattended)))
         } else {
             (wait.is_customers && !self.deadlines.reported)
                 .then_some((wait.due.max(self.last_at), InboxMove::MissTarget))
@@ -180,20 +180,21 @@ impl Session {
             is_unread: inbox.is_some_and(|it| it.unread.is_some()),
             is_unattended: inbox.is_some_and(|it| it.unattended.is_some()),
             wait: inbox.and_then(|it| it.wait),
+            urgency: inbox.and_then(|it| it.urgency.clone()),
         }
     }
 
     /// Sets the deadlines of a new wait. They lie within the channel's reply window, if that is still open.
     fn with_deadlines(&self, wait: DueWait, rules: &DecisionContext<'_>) -> InboxWait {
         let channel = self.channel().map(|channel| channel.name.as_str());
-        let target = rules.center.reply_target(rules.service, channel);
+        let target = self.reply_target(rules);
         let window =
             channel.and_then(|name| rules.center.configured_channel(name)).and_then(Channel::reply_window);
         let end =
             window.and_then(|it| self.send_history().window_end(it, true)).filter(|end| *end > wait.from);
         let after = |divisor: u64| {
             let length = target / divisor;
-            let at = after_open_time(rules, wait.from, length).unwrap_or_else(|| wait.from.plus(length));
+            let at = self.after_open_time(rules, wait.from, length).unwrap_or_else(|| wait.from.plus(length));
             end.map_or(at, |end| at.min(wait.from.plus(end.since(wait.from) / divisor)))
         };
         InboxWait {
@@ -257,13 +258,16 @@ impl DecisionBuilder<'_> {
     fn push_inbox(&mut self, by: Actor, mut changed: InboxChanged) {
         let state = &self.state;
         let rules = self.rules;
-        changed.wait = state.inbox_wait(changed.wait, changed.why, rules).filter(|_| changed.is_open);
+        changed.urgency = state.urgency(rules);
+        changed.wait = state.inbox_wait(&changed, rules).filter(|_| changed.is_open);
         let was_neglected = changed.is_unattended
             && changed.why != InboxReason::Replied
             && !state.is_absent(state.inbox_assignee(), rules, self.now);
         let is_absent = state.is_absent(changed.assignee.as_ref(), rules, self.now);
-        let needs_team =
-            changed.wait.is_some_and(|wait| was_neglected || is_absent || wait.unattended_at <= self.now);
+        // If a shorter target has passed, the timer reports it, which triggers the rules.
+        let is_late =
+            |wait: InboxWait| wait.unattended_at <= self.now && changed.why != InboxReason::Prioritized;
+        let needs_team = changed.wait.is_some_and(|wait| was_neglected || is_absent || is_late(wait));
         changed.is_unattended = changed.is_open && (changed.assignee.is_none() || needs_team);
         self.push(by, Audience::Staff, EventKind::InboxChanged(Box::new(changed)));
     }

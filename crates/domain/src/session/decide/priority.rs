@@ -1,0 +1,80 @@
+//! What a conversation's queue and tags mean for its rank and its reply time.
+
+use holdfast_base::types::Audience;
+use holdfast_base::types::routing::TagPriority;
+use holdfast_config::center::Center;
+
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::Urgency;
+use crate::session::{DecisionContext, Phase, Session};
+
+impl Session {
+    /// Its own tags and its contact's. Typing another person's address adds none.
+    fn effective_tag_names(&self) -> Vec<String> {
+        let mut tags = self.contact_tags();
+        tags.extend_from_slice(&self.tags.names);
+        tags
+    }
+
+    /// The tag with the highest priority, if any has one.
+    pub(super) fn tag_priority(&self, center: &Center) -> Option<TagPriority> {
+        let known = self
+            .effective_tag_names()
+            .into_iter()
+            .filter_map(|tag| Some(TagPriority { priority: center.tags.get(&tag)?.priority, tag }));
+        known.filter(|it| it.priority > 0).max()
+    }
+
+    /// The time for a reply in the inbox, in milliseconds of opening hours.
+    pub(super) fn reply_target(&self, rules: &DecisionContext<'_>) -> u64 {
+        let queue = self.place().unwrap_or(&rules.service.queue);
+        let channel = self.channel().map(|channel| channel.name.as_str());
+        rules.center.reply_target(rules.service, channel, Some(queue), &self.effective_tag_names())
+    }
+
+    /// `None` if its queue and tags change nothing.
+    pub(super) fn urgency(&self, rules: &DecisionContext<'_>) -> Option<Box<Urgency>> {
+        if !rules.has_level(7) {
+            return None;
+        }
+        let center = rules.center;
+        let channel = self.channel().map(|channel| channel.name.as_str());
+        let default_target = center.reply_target(rules.service, channel, None, &[]);
+        let of_queue = self.line.place.as_ref().map_or(0, |place| place.priority);
+        let of_tag = self.tag_priority(center);
+        let queue = center.queues.get(self.place().unwrap_or(&rules.service.queue));
+        let urgency = Urgency {
+            priority: of_queue.saturating_add(of_tag.as_ref().map_or(0, |it| it.priority)),
+            tag: of_tag.map(|it| it.tag),
+            target: Some(self.reply_target(rules)).filter(|target| *target != default_target),
+            hours: queue.and_then(|queue| queue.hours.clone()),
+        };
+        (urgency != Urgency::default()).then(|| Box::new(urgency))
+    }
+
+    /// Whether it waits for an offer with another priority than its tags give.
+    pub(super) fn has_outdated_priority(&self, rules: &DecisionContext<'_>) -> bool {
+        self.phase == Phase::Online
+            && self.line.waiting
+            && self.line.offer.is_none()
+            && self.queued_priority().1 != self.tag_priority(rules.center).as_ref()
+    }
+
+    /// The priority with which it was queued, and the part that a tag gave.
+    #[must_use]
+    pub fn queued_priority(&self) -> (i32, Option<&TagPriority>) {
+        let of_tag = self.line.requirements.as_ref().and_then(|it| it.tag_priority.as_ref());
+        let of_queue = self.line.place.as_ref().map_or(0, |place| place.priority);
+        (of_queue.saturating_add(of_tag.map_or(0, |it| it.priority)), of_tag)
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// Queues a waiting conversation again with its current priority. Its wait continues.
+    pub(super) fn requeue_with_priority(&mut self) {
+        let Some(place) = self.state.line.place.clone() else { return };
+        let prefer = self.state.line.requirements.as_ref().and_then(|it| it.prefer.clone());
+        let queued = self.queued(place.queue, place.priority, place.since, prefer);
+        self.system(Audience::Staff, queued);
+    }
+}

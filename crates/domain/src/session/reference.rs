@@ -1,0 +1,23 @@
+//! The number by which people refer to a thread. It grants no access and joins no thread, so a collision is
+//! harmless.
+
+use holdfast_base::types::SessionId;
+use xxhash_rust::xxh3::xxh3_64;
+
+/// The userdata key.
+pub const KEY: &str = "system.reference";
+
+/// Crockford's Base32, which omits the letters that resemble digits.
+const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+/// The reference of the thread that starts with this conversation, such as `7K3M-92QD`. It starts with a digit,
+/// so that it is never a word.
+pub(crate) fn of(thread: SessionId) -> String {
+    let mut hash = xxh3_64(&thread.0);
+    let mut next = |radix: u64| {
+        let digit = ALPHABET[(hash % radix) as usize];
+        hash /= radix;
+        char::from(digit)
+    };
+    [next(10), next(32), next(32), next(32), '-', next(32), next(32), next(32), next(32)].iter().collect()
+}
