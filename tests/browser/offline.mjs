@@ -42,10 +42,10 @@ function clockAt(time, person) {
 /** Touches neither leave a message nor the survey: a new service has both. */
 async function setUp(page, node, smtp) {
   const ann = await Admin.open(page, node.staff, "ann");
-  await ann.create("Queues", "Support");
+  await ann.create("Teams", "Support");
   await ann.create("Opening hours", "Office");
   await ann.edit("Agents", "ann");
-  await ann.select("Queues", "Support");
+  await ann.select("Teams", "Support");
   await ann.go("Mail server");
   await ann.press("Set up");
   await ann.field("SMTP server").fill(smtp);
@@ -58,7 +58,7 @@ async function setUp(page, node, smtp) {
   await ann.press("Survey and wrap-up");
   await ann.field("Opening hours").selectOption({ label: "Office" });
   await expect(ann.field("Leave a message")).toBeChecked();
-  await expect(ann.field("Team inbox")).toBeChecked();
+  await expect(ann.field("Inbox")).toBeChecked();
   await expect(ann.field("Survey: stars and a comment")).toBeChecked();
   await ann.checked();
   await look(page, "offline-console");

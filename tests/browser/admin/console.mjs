@@ -57,7 +57,7 @@ async function createEachKind(ann, cluster) {
   await ann.seesNoKeys();
   await look(ann.page, "admin-error");
   await ann.field("Pattern").fill("ORD-[0-9]+");
-  await ann.create("Queues", "Billing");
+  await ann.create("Teams", "Billing");
   await ann.select("Skills", "German");
   await ann.field("Level of German").selectOption("3");
   await ann.press("Deadlines and timers");
@@ -65,13 +65,13 @@ async function createEachKind(ann, cluster) {
   await ann.field("Answer within: measured in").selectOption("m");
   await ann.press("Routing");
   await ann.press("Add to Overflow");
-  await ann.field("Queue").selectOption("desk");
+  await ann.field("Team").selectOption("desk");
   await ann.field("After waiting").fill("2");
   await ann.create("Agents", "Dee");
   await ann.field("Password").fill("canary password of Dee");
-  await ann.select("Queues", "Billing");
+  await ann.select("Teams", "Billing");
   await ann.create("Services", "Invoices");
-  await ann.field("Queue").selectOption("billing");
+  await ann.field("Team").selectOption("billing");
   await ann.field("Greeting").fill("Hello <b>there</b>");
   await ann.field("Add a translation of Greeting").selectOption("de");
   await ann.field("Greeting in German").fill("Guten Tag");
@@ -175,7 +175,7 @@ async function flow(ann) {
 }
 
 async function twoAdmins(ann, bob, stored) {
-  await Promise.all([ann.edit("Queues", "desk"), bob.edit("Queues", "desk")]);
+  await Promise.all([ann.edit("Teams", "desk"), bob.edit("Teams", "desk")]);
   await ann.field("Priority").fill("5");
   await ann.field("Title").fill("Front desk");
   await bob.field("Priority").fill("7");
@@ -195,7 +195,7 @@ async function twoAdmins(ann, bob, stored) {
   await bob.page.route(isApply, (route) => ann.apply(4).then(() => route.continue()), { times: 1 });
   await bob.press("Apply changes");
   await bob.change().getByText("Someone else also changed “Priority”").waitFor();
-  await bob.change().getByText("Queue Front desk · Title: Front desk").waitFor();
+  await bob.change().getByText("Team Front desk · Title: Front desk").waitFor();
   await look(bob.page, "admin-conflict");
   await bob.press("Keep mine: 7");
   await bob.apply(5);
@@ -260,7 +260,7 @@ async function readOnly(browser, cluster) {
   await page.getByLabel("Priorität", { exact: true }).fill("99999999999");
   await page.locator(".admin-notes").getByText("muss eine ganze Zahl von").waitFor();
   await page.getByLabel("Priorität", { exact: true }).fill("9");
-  await page.getByText("Die Einheit, der die Warteschlange gehört.").waitFor();
+  await page.getByText("Die Einheit, der das Team gehört.").waitFor();
   await page.getByLabel("Technische Details").check();
   await page.getByText("offer_timeout").waitFor();
   await page.getByRole("button", { name: "1 Änderung ansehen" }).click();

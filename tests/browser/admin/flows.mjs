@@ -52,10 +52,10 @@ async function buildBranches(ann) {
   await ann.field("Add a placeholder to Message").selectOption("[Customer's name]");
   await addStep(ann, "after step 1", "Question");
   await ann.field("Save the answer as").fill("topic");
-  await addStep(ann, "for “An order” of step 2", "Queue");
-  await ann.field("Queue").selectOption("desk");
-  await addStep(ann, "for “An invoice” of step 2", "Queue");
-  await ann.field("Queue").selectOption("billing");
+  await addStep(ann, "for “An order” of step 2", "Team");
+  await ann.field("Team").selectOption("desk");
+  await addStep(ann, "for “An invoice” of step 2", "Team");
+  await ann.field("Team").selectOption("billing");
   await enter(ann, "Remove step");
   await enter(ann, "Undo");
   await enter(ann, /^2\. Question/);
@@ -70,7 +70,7 @@ async function tryBranches(ann) {
   await shows("Welcome, Maria");
   await ann.field("Write as the customer").fill("an order, please");
   await ann.page.keyboard.press("Enter");
-  await shows("Waiting in the queue Desk");
+  await shows("Waiting for the team Desk");
   await enter(ann, "Agent accepts");
   await enter(ann, "Agent finishes");
   await shows("The chat has ended");
@@ -78,7 +78,7 @@ async function tryBranches(ann) {
   await enter(ann, "A bill");
   await ann.field("Question").fill("What is it about?");
   await shows("What is it about?");
-  await shows("Waiting in the queue Billing");
+  await shows("Waiting for the team Billing");
 }
 
 test("a flow with a question and two branches", async ({ startNode, person }) => {
@@ -110,7 +110,7 @@ test("a flow with a question and two branches", async ({ startNode, person }) =>
   await enter(ann, "Condition");
   await addStep(ann, "for “Then” of step 1", "Tags and data");
   await addStep(ann, "after the chat", "Wait");
-  await enter(ann, /^\d+\. Queue Desk/);
+  await enter(ann, /^\d+\. Team Desk/);
   await enter(ann, "More options");
   await ann.checked();
   await view(ann, "flow-queue");

@@ -32,7 +32,7 @@ async function agents(ann, cluster) {
   await sees(ann, "Jцrg");
   await page.getByLabel("Encoding").selectOption("windows-1252");
   await sees(ann, "Jörg <b>");
-  await page.getByRole("row", { name: /^6 Invalid Column C \(Queues\): unknown queue “dsek”/ }).waitFor();
+  await page.getByRole("row", { name: /^6 Invalid Column C \(Teams\): unknown team “dsek”/ }).waitFor();
   await expect(page.getByRole("button", { name: "Import 2 rows" })).toBeDisabled();
   await page.getByLabel("Show").selectOption("");
   await page.getByLabel("Skip the invalid row").check();

@@ -62,9 +62,9 @@ await Cluster.run(CENTER, (cluster) =>
     );
     await step("queue search", () =>
       ann
-        .field("Search Queues")
+        .field("Search Teams")
         .fill("0177")
-        .then(() => ann.select("Queues", "Team 0177")),
+        .then(() => ann.select("Teams", "Team 0177")),
     );
     await step("validation", () => ann.checked());
     await step("apply", () => ann.apply(2));

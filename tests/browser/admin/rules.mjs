@@ -82,7 +82,8 @@ async function makeRules(ann, within) {
     await ann.select("Notify", "Sue");
     await ann.apply(3);
   });
-  await page.getByRole("link", { name: /^support: 4 hours$/i }).click();
+  await link("See all reply targets, which decide when a reply is late");
+  await link("Reply target in the inbox of Support: 4 hours");
   await expect(page.getByLabel("Reply target in the inbox").first()).toBeFocused();
   await within("file notices, without an example", async () => {
     await link("Automation");
@@ -133,6 +134,7 @@ async function makeMacro(ann) {
   await ann.press("Add a tag");
   await type(page.getByRole("textbox", { name: "Find a tag" }), "Paid back");
   await ann.press("Create the tag “Paid back”");
+  await ann.press("Create");
   await page.getByRole("button", { name: "Remove tag Paid back" }).waitFor();
   await page.getByRole("radio", { name: "Complete" }).click();
   await ann.press("Save");

@@ -49,7 +49,7 @@ export async function servicePage(ann, greeting) {
 export async function secondService(ann) {
   const { page } = ann;
   await ann.create("Skills", "Repairs");
-  await ann.create("Queues", "Workshop");
+  await ann.create("Teams", "Workshop");
   await ann.select("Skills", "Repairs");
   await ann.seesNoKeys();
   await ann.create("Agents", "Ben");
@@ -60,10 +60,10 @@ export async function secondService(ann) {
   await expect(ann.field("Password")).toBeFocused();
   await ann.seesNoKeys();
   await page.keyboard.insertText("a long password for Ben");
-  await ann.select("Queues", "Workshop");
+  await ann.select("Teams", "Workshop");
   await ann.select("Skills", "Repairs");
   await ann.create("Services", "Repairs");
-  await ann.field("Queue").selectOption("Workshop");
+  await ann.field("Team").selectOption("Workshop");
   await ann.press("Hours and availability");
   await ann.press("New opening hours");
   await ann.field("Monday: closes at").fill("18:30");
@@ -103,24 +103,24 @@ export async function importAndRetention(ann) {
 
 /** A question with two branches. One leads to a new queue, which needs an agent. */
 export async function menu(ann) {
-  await ann.create("Queues", "Продажи");
+  await ann.create("Teams", "Продажи");
   await ann.page.getByText("Nobody is selected yet.").waitFor();
   await ann.find("menu");
   await ann.page.getByRole("heading", { level: 1, name: "Flows" }).waitFor();
   await ann.create("Flows", "Menu", "Route by topic");
   await expect(ann.field("Answer 2")).toHaveValue("Support");
   await ann.field("Answer 1").fill("Sales");
-  await ann.press(/^2\. Queue/);
-  await ann.field("Queue").selectOption("Продажи");
+  await ann.press(/^2\. Team/);
+  await ann.field("Team").selectOption("Продажи");
   await ann.press("Not used by a service yet");
   await ann.field("Plum Bikes").check();
   await ann.page.keyboard.press("Escape");
   await ann.press("Start the trial");
   await ann.press("Let time pass");
-  await ann.page.getByText("Waiting in the queue Продажи").waitFor();
-  await ann.change().getByRole("link", { name: "Queue Продажи" }).click();
+  await ann.page.getByText("Waiting for the team Продажи").waitFor();
+  await ann.change().getByRole("link", { name: "Team Продажи" }).click();
   await ann.checkpoint("admin-queue");
-  await ann.select("Agents", "Cy Lee");
+  await ann.select("Members", "Cy Lee");
   await ann.change().getByText("it has no agents").waitFor({ state: "detached" });
   await apply(ann, 10);
 }
@@ -136,9 +136,8 @@ export async function whatsApp(ann, node, { url, control }) {
   await shows("Add a channel");
   await ann.checkpoint("channel-tiles");
   await enter("WhatsApp");
+  await ann.page.getByRole("dialog").getByLabel("Service").selectOption("Plum Bikes");
   await enter("Continue");
-  await shows("The new service “Messaging”");
-  await ann.field("Flow").selectOption("Menu");
   await ann.checkpoint("channel-account");
   await enter(/^Advanced/);
   await ann.field("API URL").fill(value("api_url"));
@@ -219,7 +218,7 @@ export function assertStored(text) {
     /units = \["main", "rentals"]/,
     /queues = \["support", "queue"]/,
     /dispositions = \["solved"/,
-    /\[service\.messaging]\n(.+\n)*dispositions = \["solved"/,
+    /\[service\.support]\n(.+\n)*async = true/,
     /name = "order-number"/,
     /ask_rating = false/,
     /"mon 09:00-18:30", "tue-fri 09:00-17:00"/,
