@@ -163,7 +163,8 @@ export default defineConfig(({ mode }) => {
       emptyOutDir: true,
       rolldownOptions: {
         input: Object.fromEntries(names.map((name) => [name, file(`pages/${name}.html`)])),
-        output: { ...output, codeSplitting },
+        // The widget is one page, so its first view is one file.
+        output: mode === "public" ? output : { ...output, codeSplitting },
       },
     },
   };
