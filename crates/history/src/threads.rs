@@ -10,7 +10,7 @@ use holdfast_base::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, 
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_domain::session::{Head, Rejection, Session, email};
+use holdfast_domain::session::{Head, Rejection, Session, email, language};
 use holdfast_shard_api::parking::Paging;
 use holdfast_shard_api::request::{FirstMessage, Request, Response};
 use holdfast_shard_api::{BoxFuture, Principal, Receipt, RecordPage, RequestError, Summary};
@@ -164,7 +164,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         party: PartyId,
         first: FirstMessage,
     ) -> Result<Response, RequestError> {
-        let Summary { head, mut data, recipient, .. } = self.summary(closed).await?;
+        let Summary { head, data, recipient, .. } = self.summary(closed).await?;
         let service = self
             .center
             .services
@@ -178,9 +178,11 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         let address =
             Session::reply_address(&data, &head.contact).filter(|_| recipient.is_some_and(|it| it.has_email));
         let mut contact = head.contact.clone();
-        contact.retain(|key, _| key == "language");
+        contact.retain(|key, _| key == language::ATTRIBUTE);
         contact.extend(address.map(|address| ("email".to_owned(), address.to_owned())));
-        data.retain(|key, _| key == "customer.language");
+        let language = Some(language::of(&data, &head.contact).to_owned()).filter(|it| !it.is_empty());
+        let mut data: BTreeMap<_, _> =
+            language.map(|it| (language::CHOSEN.to_owned(), it)).into_iter().collect();
         data.insert(email::CONTINUES.to_owned(), closed.to_string());
         data.extend(head.last_agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));
         let by = Actor::Party(CUSTOMER);

@@ -35,6 +35,9 @@ pub struct Article {
     /// Empty for all units.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub units: Vec<String>,
+    /// Empty for all services.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub services: Vec<String>,
     /// Examples of what customers ask.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub questions: Vec<String>,
@@ -96,10 +99,11 @@ impl Article {
         (self.id, self.title, self.text) = (slug(&self.id), line(&self.title), self.text.trim().to_owned());
         self.url = self.url.map(|url| line(&url).replace(' ', "%20")).filter(|url| !url.is_empty());
         self.questions = self.questions.iter().map(|it| line(it)).filter(|it| !it.is_empty()).collect();
-        self.units =
-            self.units.iter().map(|it| line(it).to_lowercase()).filter(|it| !it.is_empty()).collect();
-        self.units.sort_unstable();
-        self.units.dedup();
+        for names in [&mut self.units, &mut self.services] {
+            *names = names.iter().map(|it| line(it).to_lowercase()).filter(|it| !it.is_empty()).collect();
+            names.sort_unstable();
+            names.dedup();
+        }
         require(
             (1..=TITLE_CHARS).contains(&self.title.chars().count()),
             "title",
@@ -110,11 +114,12 @@ impl Article {
         require(self.text.len() <= TEXT_BYTES, "text", "is larger than 64 KiB; split the article")?;
         require(self.url.as_deref().is_none_or(is_page), "url", "must start with https:// or http://")?;
         require(self.units.len() <= UNITS_MAX, "units", "must have at most 100 entries")?;
+        require(self.services.len() <= UNITS_MAX, "services", "must have at most 100 entries")?;
         let are_short = self.questions.iter().all(|question| question.chars().count() <= QUESTION_CHARS);
         let expected = "must be at most 200 questions of up to 500 characters";
         require(are_short && self.questions.len() <= QUESTIONS_MAX, "questions", expected)?;
         if let Some(language) = self.language.take().filter(|language| !language.trim().is_empty()) {
-            self.language = language_tag(&language);
+            self.language = holdfast_text::language::tag(&language);
             require(self.language.is_some(), "language", "must be a code such as en or pt-BR")?;
         }
         Ok(self)
@@ -130,6 +135,12 @@ impl Article {
     #[must_use]
     pub fn is_for(&self, unit: &str) -> bool {
         self.units.is_empty() || self.units.iter().any(|own| own == unit)
+    }
+
+    /// Whether a service may use it, provided that its unit may.
+    #[must_use]
+    pub fn is_for_service(&self, service: &str) -> bool {
+        self.services.is_empty() || self.services.iter().any(|own| own == service)
     }
 
     /// Whether no other unit may use it.
@@ -166,24 +177,6 @@ impl Article {
         let text = part.copied().unwrap_or(&self.text);
         if self.url.is_some() { format!("{text}\n\n{}", self.link()) } else { text.to_owned() }
     }
-}
-
-/// A language code such as `pt_BR` in the form `pt-br`.
-#[must_use]
-pub fn language_tag(typed: &str) -> Option<String> {
-    let tag = typed.trim().to_ascii_lowercase().replace('_', "-");
-    let primary = tag.split('-').next()?;
-    let is_valid = (2..=3).contains(&primary.len())
-        && primary.bytes().all(|byte| byte.is_ascii_lowercase())
-        && tag.len() <= 20
-        && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    is_valid.then_some(tag)
-}
-
-/// Whether two codes name the same language, in any region.
-pub(crate) fn is_same_language(a: &str, b: &str) -> bool {
-    let [a, b] = [a, b].map(|tag| tag.split(['-', '_']).next().unwrap_or_default());
-    a.eq_ignore_ascii_case(b)
 }
 
 /// An id from a path, a title or another system's id. A long one ends with a hash, so that it stays unique.

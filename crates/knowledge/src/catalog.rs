@@ -149,13 +149,15 @@ impl<'a> Change<'a> {
     /// The fields that differ in a changed article.
     #[must_use]
     pub fn fields(self) -> Vec<&'static str> {
-        let [old, Article { id: _, title, text, language, url, units, questions, internal }] = self.sides();
+        let [old, Article { id: _, title, text, language, url, units, services, questions, internal }] =
+            self.sides();
         let fields = [
             ("title", old.title != *title),
             ("text", old.text != *text),
             ("language", old.language != *language),
             ("url", old.url != *url),
             ("units", old.units != *units),
+            ("services", old.services != *services),
             ("questions", old.questions != *questions),
             ("internal", old.internal != *internal),
         ];

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use tantivy::TantivyError;
 
 use crate::Article;
-use crate::article::is_same_language;
 use crate::catalog::{Catalog, Entry};
 use crate::keywords::{Keywords, NEAR, SATURATION, Weighted};
 use crate::terms::terms;
@@ -37,6 +36,8 @@ pub struct Index {
 pub struct Scope {
     /// `None` searches all units.
     pub unit: Option<String>,
+    /// `None` searches all services.
+    pub service: Option<String>,
     /// The customer's language; empty if it is unknown.
     pub language: String,
     pub includes_internal: bool,
@@ -48,6 +49,7 @@ impl Scope {
     pub fn admits(&self, article: &Article) -> bool {
         (self.includes_internal || !article.internal)
             && self.unit.as_ref().is_none_or(|it| article.is_for(it))
+            && self.service.as_ref().is_none_or(|it| article.is_for_service(it))
     }
 }
 
@@ -156,7 +158,7 @@ impl Index {
         found.retain(|(_, entry)| self.is_visible(&entry.article, query));
         let language = &query.scope.language;
         let is_readable = |(_, entry): &(usize, &Arc<Entry>)| {
-            entry.article.language.as_ref().is_none_or(|own| is_same_language(own, language))
+            entry.article.language.as_ref().is_none_or(|own| holdfast_text::language::is_same(own, language))
         };
         if !language.is_empty() && found.iter().any(is_readable) {
             found.retain(is_readable);

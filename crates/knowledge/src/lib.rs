@@ -33,5 +33,5 @@ mod terms;
 pub mod texts;
 pub mod vectors;
 
-pub use article::{Article, ArticleError, Hash, language_tag};
+pub use article::{Article, ArticleError, Hash};
 pub use audience::Concern;

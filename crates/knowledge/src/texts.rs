@@ -5,8 +5,6 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use crate::article::is_same_language;
-
 static ALL: LazyLock<BTreeMap<&str, Texts<'static>>> =
     LazyLock::new(|| serde_json::from_str(include_str!("texts.json")).expect("a test parses the file"));
 
@@ -29,5 +27,7 @@ pub struct Texts<'a> {
 /// The messages in this language, or else in English.
 #[must_use]
 pub fn built_in(language: &str) -> Texts<'static> {
-    ALL.iter().find(|(known, _)| is_same_language(known, language)).map_or(ALL["en"], |(_, texts)| *texts)
+    ALL.iter()
+        .find(|(known, _)| holdfast_text::language::is_same(known, language))
+        .map_or(ALL["en"], |(_, texts)| *texts)
 }

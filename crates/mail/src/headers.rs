@@ -52,6 +52,8 @@ pub struct Headers {
     pub is_from_server: bool,
     /// Whether it comes from a list that its readers can leave, but cannot post to.
     pub is_newsletter: bool,
+    /// Its `Content-Language`, if that is one valid code.
+    pub language: Option<String>,
     pub(crate) has_reply_prefix: bool,
     pub(crate) wording: Wording,
     has_several_authors: bool,
@@ -97,6 +99,7 @@ impl Headers {
                 .collect(),
             is_from_server: classify::is_from_server(head),
             is_newsletter: head.has("List-Unsubscribe") && !head.has("List-Post"),
+            language: holdfast_text::language::tag(&head.text("Content-Language")),
             has_reply_prefix: REPLY_PREFIX.is_match(&subject),
             subject: without_reply_prefix(&subject),
             message_id: ids(&format!("<{}>", head.text("Message-ID"))).into_iter().next(),

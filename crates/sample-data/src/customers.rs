@@ -126,6 +126,7 @@ impl Customers {
             blocked: false,
             disclosure: None,
             is_chosen: false,
+            language: None,
         })
     }
 

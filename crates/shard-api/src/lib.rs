@@ -224,6 +224,12 @@ pub struct Summary {
 }
 
 impl Summary {
+    /// The customer's language, as far as the reader may see it; empty if it is unknown.
+    #[must_use]
+    pub fn language(&self) -> &str {
+        holdfast_domain::session::language::of(&self.data, &self.head.contact)
+    }
+
     /// Returns the 64-bit FNV-1a hash of the signed identity's subject, or an empty string if the session has
     /// no identity. The chat widget must compute the same hash. SHA-256 is not an option, because browsers do
     /// not offer it to pages that use plain HTTP.

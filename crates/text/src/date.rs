@@ -107,6 +107,11 @@ pub fn describe(at: &ZonedDateTime, language: &str) -> String {
     format!("{text} ({})", at.strftime(if has_name { "%Z" } else { "UTC%:z" }))
 }
 
+/// The codes of the widget's languages.
+pub fn languages() -> impl Iterator<Item = &'static str> {
+    LOCALES.iter().map(|it| it.language)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -9,6 +9,7 @@ pub mod cues;
 pub mod date;
 pub mod email;
 pub mod encoding;
+pub mod language;
 pub mod lookalike;
 pub mod masking;
 pub mod matching;

@@ -200,6 +200,7 @@ impl Eval {
         for question in questions {
             let scope = Scope {
                 unit: self.unit.clone(),
+                service: None,
                 language: question.language.clone(),
                 includes_internal: false,
             };

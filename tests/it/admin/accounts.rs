@@ -121,6 +121,7 @@ fn the_stored_row_matches_its_golden_line() {
         language: Some("de".into()),
         removed_with: None,
         signature: None,
+        signatures: [].into(),
     };
     let golden = std::fs::read_to_string("tests/golden/account_security_v1.hex").unwrap();
     let rows = [row.clone(), AccountSecurity { removed_with: Some(9), ..row }];

@@ -80,3 +80,32 @@ async fn imported_html_leaves_only_its_visible_text() {
         assert_eq!(article["text"], "Free **returns**", "{id}");
     }
 }
+
+#[tokio::test]
+async fn a_brand_never_offers_the_articles_of_another() {
+    let node = start("[service.lumo]\nunit = 'demo'\nqueue = 'support'\nanswer_bot = true").await;
+    let lamp = "Can I exchange a lamp?";
+    let article = json!({"title": "Lumo lamps", "text": "Lumo exchanges lamps.", "questions": [lamp]});
+    let for_service = |name: &str| {
+        let mut article = article.clone();
+        article["services"] = json!([name]);
+        article
+    };
+    let unknown = admin(&node, "PUT", "/v1/knowledge/articles/lamps").header("if-match", "*");
+    assert_eq!(unknown.json(&for_service("lumos")).send().await.json()["field"], "services");
+    put(&node, "lamps", for_service("lumo")).await;
+    // A file without `services` does not widen the audience.
+    let file = json!([{"id": "lamps", "title": "Lumo lamps", "text": "Lumo exchanges all lamps."}]);
+    import(&node, &files(&[("lamps.json", &file.to_string())], false)).await.good();
+
+    let own = Customer::create_with(&node, &json!({"service": "lumo", "text": lamp})).await;
+    await_text(&own, "Lumo exchanges all lamps").await;
+    let other = chat(&node, lamp).await;
+    other.send("m", QUESTION).await.good();
+    let found = post(&node, &other, "assist/articles", json!({"query": lamp})).await.good();
+    until("the bot's answers", || async {
+        (other.events().await.iter().filter(|it| it["text"].is_string()).count() > 3).then_some(())
+    })
+    .await;
+    assert!(!format!("{found}{}", everything_seen(&other).await).contains("Lumo"));
+}

@@ -109,7 +109,7 @@ fn file_names(email: &str) -> Vec<String> {
 async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
     let office = office().await;
     office.smtp.record.lock().recipient_replies = vec!["550 5.1.1 unknown"];
-    let signature = json!({"signature": "**Annie**"});
+    let signature = json!({"signature": "**Annie**", "channel": "fast"});
     assert_eq!(
         office.ann.request("PUT", "/v1/agents/me/signature").json(&signature).send().await.status,
         204

@@ -283,11 +283,12 @@ impl EmailRequest {
         }
         if !is_chat {
             let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
-            let mailbox =
-                mailbox.ok_or_else(|| Problem::malformed("email", "An email needs an email channel."))?;
+            let (channel, mailbox) = channel
+                .zip(mailbox)
+                .ok_or_else(|| Problem::malformed("email", "An email needs an email channel."))?;
             email.envelope = self.fields.envelope()?;
             if self.fields.signature != Some(false) {
-                email.envelope.signature = caller.signature(mailbox).await?;
+                email.envelope.signature = caller.signature(channel, mailbox).await?;
             }
         }
         if let Some(response) = self.fields.response.as_deref() {

@@ -9,14 +9,27 @@ use holdfast_files::FileCopy;
 use super::{Caller, files};
 
 impl Caller {
-    /// The caller's own signature, or else the mailbox's; empty if there is none.
-    pub(crate) async fn signature(&self, mailbox: &Mailbox) -> Result<String, Problem> {
+    /// The channels of the caller's units that have a mailbox.
+    pub(crate) fn mailboxes(&self) -> Vec<String> {
+        let center = self.state.center();
+        let is_own =
+            |name: &String| center.services.get(name).is_some_and(|it| self.units().contains(&it.unit));
+        let own =
+            center.configured_channels().filter(|(_, it)| it.mailbox().is_some() && is_own(&it.service));
+        own.map(|(name, _)| name.clone()).collect()
+    }
+
+    /// The caller's own signature for this channel, or else the mailbox's; empty if there is none.
+    pub(crate) async fn signature(&self, channel: &str, mailbox: &Mailbox) -> Result<String, Problem> {
         let Actor::Staff(agent) = self.actor() else {
             return Ok(mailbox.signature_for("").unwrap_or_default());
         };
         let rows = self.router.journals().rows();
-        let own = account_security::read(&*rows, agent).await?.signature;
+        let mut account = account_security::read(&*rows, agent).await?;
         let center = self.state.center();
+        // A signature that names no mailbox could sign one brand's email with another's name.
+        let general = account.signature.filter(|_| center.level < 7 || self.mailboxes() == [channel]);
+        let own = account.signatures.remove(channel).or(general);
         let name = center.agents.get(agent).map_or("", |known| known.nick.as_str());
         Ok(own.or_else(|| mailbox.signature_for(name)).unwrap_or_default())
     }

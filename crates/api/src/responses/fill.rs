@@ -8,8 +8,8 @@ use holdfast_shard_api::Summary;
 #[derive(Clone, Debug, Default)]
 pub struct Known {
     context: Context,
-    /// The customer's languages, preferred first.
-    pub languages: Vec<String>,
+    /// The customer's language; empty if it is unknown.
+    pub language: String,
 }
 
 impl Known {
@@ -35,8 +35,7 @@ impl Known {
             });
             context.put_all(space, own);
         }
-        let languages = [summary.data.get("customer.language"), head.contact.get("language")];
-        Self { context, languages: languages.into_iter().flatten().cloned().collect() }
+        Self { context, language: summary.language().to_owned() }
     }
 
     /// For the first message of a conversation, whose customer is still unknown.
@@ -51,7 +50,7 @@ impl Known {
         for space in ["contact", "customer", "staff", "system"] {
             context.put_all(space, std::iter::empty::<(String, String)>());
         }
-        Self { context, languages: Vec::new() }
+        Self { context, language: String::new() }
     }
 
     /// The variables, for another kind of template.

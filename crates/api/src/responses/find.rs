@@ -27,6 +27,10 @@ pub struct Found {
     pub category: Option<String>,
     /// The rendered text, in the customer's language. Empty for a macro that sends nothing.
     pub text: String,
+    /// The language of `text`. Absent if the response names none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub language: Option<String>,
     /// Structured content shown with the text.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -63,7 +67,7 @@ pub fn find(responses: &Responses, units: &[String], query: &str, (known, most):
     let mut budget = Budget::default();
     let mut bytes = 0;
     for (_, name, response) in matches.into_iter().take(most) {
-        let template = response.text.text(languages(known));
+        let template = response.text.text([known.language.as_str()]);
         let text = known.render(template, &mut budget).unwrap_or_else(|error| {
             listing.failures.push((name.clone(), error));
             template.to_owned()
@@ -75,10 +79,6 @@ pub fn find(responses: &Responses, units: &[String], query: &str, (known, most):
         }
     }
     listing
-}
-
-fn languages(known: &Known) -> impl Iterator<Item = &str> {
-    known.languages.iter().map(String::as_str)
 }
 
 struct Query {
@@ -93,7 +93,7 @@ impl Query {
     fn rank(&self, name: &str, response: &Response, known: &Known) -> Option<usize> {
         let shortcut = response.shortcut.as_deref().unwrap_or_default();
         let category = response.category.as_deref().unwrap_or_default();
-        let text = response.text.text(languages(known));
+        let text = response.text.text([known.language.as_str()]);
         let by_key = |text: &str, fits: fn(&str, &str) -> bool| {
             !self.key.is_empty() && fits(&search_key(text), &self.key)
         };
@@ -126,6 +126,7 @@ fn filled(name: &str, response: &Response, template: &str, text: String) -> Foun
         shortcut: response.shortcut.clone(),
         category: response.category.clone(),
         text,
+        language: language.filter(|language| !language.is_empty()).cloned(),
         content: content.map(ContentJson::from),
         file: response.file.as_ref().map(|(name, _)| name.clone()),
         effects: response.effects.non_empty(),

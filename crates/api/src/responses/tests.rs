@@ -9,7 +9,7 @@ const DEMO: &str = include_str!("../../../../config/demo-responses.toml");
 
 fn known(languages: &[&str]) -> Known {
     let mut known = Known::default();
-    known.languages = languages.iter().map(|language| (*language).to_owned()).collect();
+    known.language = languages.concat();
     known
 }
 

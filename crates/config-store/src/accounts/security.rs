@@ -1,6 +1,8 @@
 //! An account's second factor, link state and preferences, in one row. It is never cached and changes only by
 //! compare-and-set, so a code is used once and guesses are counted across all nodes.
 
+use std::collections::BTreeMap;
+
 use futures_util::future::try_join_all;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
@@ -45,9 +47,12 @@ pub struct AccountSecurity {
     /// While the agent is removed: the fingerprint of the password hash that was last configured.
     #[store(9)]
     pub removed_with: Option<u64>,
-    /// The Markdown below the agent's whole emails, instead of the mailbox's signature.
+    /// The Markdown below the agent's whole emails, while their units have only one mailbox.
     #[store(10)]
     pub signature: Option<String>,
+    /// The same for one mailbox, by channel.
+    #[store(11, level = 7)]
+    pub signatures: BTreeMap<String, String>,
 }
 
 impl AccountSecurity {
@@ -73,6 +78,7 @@ impl AccountSecurity {
         }
         self.language = old.language.clone().or_else(|| exported.language.clone());
         self.signature = old.signature.clone().or_else(|| exported.signature.clone());
+        self.signatures = exported.signatures.clone().into_iter().chain(old.signatures.clone()).collect();
         *self != old
     }
 

@@ -109,14 +109,19 @@ impl Center {
         self.configured_channels().any(|(_, channel)| channel.mailbox().is_some())
     }
 
-    /// What sends the emails to a service's web customers: `[mail]`, or else its mailbox.
+    /// What sends the emails to a service's web customers: its own mailbox, else `[mail]`, else the
+    /// mailbox that receives their replies.
     #[must_use]
     pub fn web_mail(&self, service: &Service) -> Option<&Mail> {
-        self.mail.as_ref().or_else(|| Some(&self.channels.get(self.web_mailbox(service)?)?.mailbox()?.mail))
+        let channel = self.web_mailbox(service).and_then(|name| self.channels.get(name));
+        let is_own =
+            channel.and_then(|it| self.services.get(&it.service)).is_some_and(|it| std::ptr::eq(it, service));
+        let of_mailbox = channel.and_then(|it| it.mailbox()).map(|mailbox| &mailbox.mail);
+        of_mailbox.filter(|_| is_own).or(self.mail.as_ref()).or(of_mailbox)
     }
 
-    /// The channel that receives their replies: the one that the service names, the one with the address of
-    /// `[mail]`, or else one of the unit, preferably the service's own.
+    /// The channel that receives their replies: the one that the service names, its own, the one with the
+    /// address of `[mail]`, or else one of the unit.
     #[must_use]
     pub fn web_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
         let sender = self.mail.as_ref().map(|mail| holdfast_text::email::unwrapped(&mail.from));
@@ -124,8 +129,8 @@ impl Center {
             let (address, own) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
             let reasons = [
                 service.asynchronous.email_channel.as_ref() == Some(name),
-                sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address)),
                 std::ptr::eq(own, service),
+                sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address)),
                 own.unit == service.unit,
             ];
             Some((reasons.iter().position(|holds| *holds)?, name.as_str()))

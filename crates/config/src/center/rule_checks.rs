@@ -53,7 +53,8 @@ fn check_rule(center: &Center, rule: &Rule) -> Vec<Finding> {
     for (key, agents) in [("mention", &rule.mention), ("assign", &rule.assign)] {
         found.extend(agents.iter().filter_map(|agent| check_agent(center, rule, key, agent)));
     }
-    if rule.trigger != Trigger::Message || rule.inbox_effects() > 0 {
+    let routes_chats = !rule.languages.is_empty() && rule.queue.is_some();
+    if rule.trigger != Trigger::Message || rule.inbox_effects() > usize::from(routes_chats) {
         found.extend(warn_of_inbox(center, rule).map(|message| ("when", message, false)));
     }
     found

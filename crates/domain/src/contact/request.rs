@@ -82,6 +82,9 @@ pub struct Identification {
     /// Whether a person chose the contact.
     #[peer(8, default)]
     pub is_chosen: bool,
+    /// The contact's language, if the customer is verified or recognized.
+    #[peer(9)]
+    pub language: Option<String>,
 }
 
 impl Identification {

@@ -43,6 +43,7 @@ pub fn identified() -> Identified {
         blocked: false,
         disclosure: None,
         is_chosen: false,
+        language: None,
     }
 }
 

@@ -131,7 +131,7 @@ pub enum Act {
     },
     /// The contact directory's result.
     #[peer(60)]
-    Identified(#[peer(60)] Identified),
+    Identified(#[peer(60)] Box<Identified>),
     /// Invites a colleague to a consult or conference.
     #[peer(61)]
     Consult(#[peer(61)] Consult),

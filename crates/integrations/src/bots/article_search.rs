@@ -31,7 +31,8 @@ pub(super) async fn run(context: &Context<'_>, turn: &Turn, arguments: &str) -> 
     let library = library(context).await?;
     let unit = library.center.services.get(&context.request.service).map(|service| service.unit.clone());
     let language = turn.language.clone();
-    let scope = Scope { unit: Some(unit.unwrap_or_default()), language, includes_internal: false };
+    let service = Some(context.request.service.clone());
+    let scope = Scope { unit: Some(unit.unwrap_or_default()), service, language, includes_internal: false };
     let found = library.find(&Search::new(Feature::Lookup, scope), &query).await.map_err(unavailable)?;
     let articles = found.offered().iter().map(|hit| {
         let article = hit.article();

@@ -77,7 +77,7 @@ fn token(agent: &Dialogflow, now: Time) -> Result<String, Invalid> {
 
 /// The customer's language if the agent has it, or else the agent's first.
 fn language<'a>(agent: &'a Dialogflow, turn: &Turn) -> Option<&'a String> {
-    let wanted = turn.data.get("customer.language").map_or("", String::as_str);
+    let wanted = turn.language.as_str();
     let find = |code: &str| agent.languages.iter().find(|known| known.eq_ignore_ascii_case(code));
     find(wanted).or_else(|| find(wanted.split('-').next()?)).or(agent.languages.first())
 }

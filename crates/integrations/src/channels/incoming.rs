@@ -169,6 +169,8 @@ fn failure(event: &holdfast_channel_adapters::InboundEvent) -> Option<holdfast_c
 pub(super) fn convert(event: holdfast_channel_adapters::InboundEvent) -> Option<InboundEvent> {
     let addresses = event.addresses.iter().map(|address| address.value.clone()).collect();
     let holdfast_channel_adapters::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
+    let mut data = profile.entry.map(|entry| profiles::userdata(*entry)).unwrap_or_default();
+    data.extend(locale(profile.locale.as_deref()));
     Some(InboundEvent {
         addresses,
         provider_id,
@@ -179,9 +181,15 @@ pub(super) fn convert(event: holdfast_channel_adapters::InboundEvent) -> Option<
             .map(|device| (DEVICE_FACT.to_owned(), device))
             .into_iter()
             .collect::<BTreeMap<_, _>>(),
-        data: profile.entry.map(|entry| profiles::userdata(*entry)).unwrap_or_default(),
+        data,
         kind: convert_kind(kind)?,
     })
+}
+
+/// The userdata for the language that the sender's app reports, if that is one valid code.
+pub(super) fn locale(reported: Option<&str>) -> Option<(String, String)> {
+    let tag = holdfast_text::language::tag(reported?)?;
+    Some((holdfast_domain::session::language::LOCALE.to_owned(), tag))
 }
 
 fn convert_kind(kind: holdfast_channel_adapters::InboundKind) -> Option<InboundKind> {

@@ -51,7 +51,7 @@ const NAMES: [(Purpose, &str); 9] = [
     (
         Purpose::Unrelated,
         "title text body answer question questions description summary id url unit units bereich bereiche author \
-         authors owner content cover sidebar toc menu outline pagination tableofcontents translatedcontent",
+         services authors owner content cover sidebar toc menu outline pagination tableofcontents translatedcontent",
     ),
     (
         Purpose::Internal,

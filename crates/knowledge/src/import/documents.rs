@@ -9,7 +9,7 @@ use super::records::{Record, decode};
 use super::{COLUMNS, Candidate, Cause, article_of};
 use crate::audience::{Evidence, Fields};
 use crate::markup::{self, Dialect};
-use crate::{Article, Concern, html, language_tag, tables};
+use crate::{Article, Concern, html, tables};
 
 /// The largest Markdown file: an article of 64 KiB in UTF-16, and its front matter.
 const MARKDOWN_BYTES: usize = 256 << 10;
@@ -87,7 +87,7 @@ pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<C
         id: stem(path).to_owned(),
         title: heading.or(page.title).unwrap_or_else(|| title_of(path)),
         text,
-        language: page.language.as_deref().and_then(language_tag),
+        language: page.language.as_deref().and_then(holdfast_text::language::tag),
         url: page.canonical_url.or_else(|| location.map(Url::to_string)),
         ..Article::default()
     };

@@ -33,6 +33,7 @@ const COLUMNS: &Columns = &[
     "language lang locale sprache langue idioma",
     "url link htmlurl publicurl",
     "units unit bereich bereiche",
+    "services",
     "questions examplequestions examples beispielfragen fragen",
 ];
 
@@ -365,6 +366,7 @@ fn article_of(record: &Record) -> Result<Article, Cause> {
         language: Some(record.text("language")?),
         url: Some(record.text("url")?),
         units: record.list("units", &[',', ';', '|', '\n'])?,
+        services: record.list("services", &[',', ';', '|', '\n'])?,
         questions: record.list("questions", &['|', '\n'])?,
         ..Article::default()
     })

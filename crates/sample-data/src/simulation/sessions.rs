@@ -96,7 +96,7 @@ impl<'a> Simulation<'a> {
                 Some(result) => Identified::new(result, covers),
                 None => Identified::unlinked(conversation.session, covers),
             };
-            self.act(chat, Actor::System, Act::Identified(identified));
+            self.act(chat, Actor::System, Act::Identified(identified.into()));
             return true;
         }
         if let Some(next) = chat.session.next_send() {

@@ -7,7 +7,7 @@ use holdfast_domain::contact::{
     Applied, Contact, Identification, IdentifierKind, Identify, Link, Profile, SessionFacts, SharedNumbers,
     limits,
 };
-use holdfast_domain::session::Head;
+use holdfast_domain::session::{Head, language};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::selection::Selection;
@@ -44,6 +44,7 @@ impl Directory {
                 blocked: false,
                 disclosure: None,
                 is_chosen: false,
+                language: None,
             });
         };
         let (link, mut contact) = self.follow_correction(request, linked).await?;
@@ -219,6 +220,7 @@ impl Directory {
         let previous =
             served.iter().find(|(_, verified)| *verified || !link.verified).map(|(it, _)| it.clone());
         let mut disclosure = self.disclosure(&link.visit(conversation), contact, served).await?;
+        let language = disclosure.as_ref().and_then(|_| contact.attributes().remove(language::ATTRIBUTE));
         disclosure.take_if(|part| link.verified && part.previous == previous && part.tags == contact.tags());
         Ok(Identification {
             contact: contact.id(),
@@ -229,6 +231,7 @@ impl Directory {
             blocked: contact.block(conversation, link, self.services.runtime.now()).is_some(),
             disclosure: disclosure.map(Box::new),
             is_chosen: link.is_chosen,
+            language,
         })
     }
 

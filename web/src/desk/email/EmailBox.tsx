@@ -192,7 +192,7 @@ export function EmailBox(props: EmailBoxProps) {
         />
         <span class="grow" />
         {whole && isReply && <Choice draft={draft} name="quote" />}
-        {whole && <Signature draft={draft} signature={signature} />}
+        {whole && <Signature draft={draft} channel={channel} signature={signature} />}
       </fieldset>
     </>
   );

@@ -20,12 +20,12 @@ export const Choice = ({ draft, name }: { draft: Draft; name: "quote" | "signatu
   </label>
 );
 
-export function Signature({ draft, signature }: { draft: Draft; signature: string }) {
+export function Signature({ draft, channel, signature }: { draft: Draft; channel: string; signature: string }) {
   const edited = useSignal<string | null>(null);
   const { busy, error, run } = useAction();
   const save = (signature: string | null) =>
     run(async () => {
-      await callStaff("PUT /v1/agents/me/signature", { body: { signature } });
+      await callStaff("PUT /v1/agents/me/signature", { body: { signature, channel } });
       await Promise.all(Object.keys(settings.value).map(readSettings));
       edited.value = null;
     });

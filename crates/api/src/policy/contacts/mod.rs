@@ -412,7 +412,7 @@ pub(super) async fn notify_session(
         by: Actor::System,
         id,
         after: None,
-        act: Act::Identified(Identified::new(link, Seq(0))),
+        act: Act::Identified(Identified::new(link, Seq(0)).into()),
     };
     match state.router.ask(principal, session, request).await {
         Ok(_) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(()),

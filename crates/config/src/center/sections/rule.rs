@@ -15,7 +15,7 @@ use crate::center::reader::formats::{
     named, sorted,
 };
 use crate::center::reader::{Format, Input, Section, Shape, Table, Written};
-use crate::center::templates::{Variables, check_rule_condition, check_text};
+use crate::center::templates::{SPEAKS, Variables, arguments_of, check_rule_condition, check_text};
 use crate::center::values::Label;
 
 /// The rules that may apply to one service.
@@ -99,6 +99,10 @@ pub struct Rule {
     /// The conversation must be on one of these channels. By default any, or a web chat.
     #[key(List(Reference("channel")))]
     pub channels: Vec<String>,
+    /// The customer must have one of these languages; `fr` includes `fr-FR`. With this condition, `queue` also
+    /// routes a live chat that no agent has yet.
+    #[key(List(Text(20).then(language_tag)).then(bounded), level = 7)]
+    pub languages: Vec<String>,
     /// The conversation must have one of these tags.
     #[key(List(Reference("tag")))]
     pub has_tags: Vec<String>,
@@ -242,7 +246,24 @@ fn sender_pattern(text: String, input: &mut Input<'_>) -> Option<String> {
     Some(pattern)
 }
 
+fn language_tag(text: String, input: &mut Input<'_>) -> Option<String> {
+    let tag = holdfast_text::language::tag(&text);
+    if tag.is_none() {
+        input.error(format!("must be a language code such as \"fr\" or \"pt-BR\", not \"{text}\""));
+    }
+    tag
+}
+
+/// Checks the languages that a condition passes to `speaks`.
+pub(super) fn check_languages(condition: &str, input: &mut Input<'_>) {
+    for name in arguments_of(SPEAKS, condition) {
+        input.require_level(7);
+        language_tag(name, input);
+    }
+}
+
 fn checked_condition(text: String, input: &mut Input<'_>) -> Option<String> {
+    check_languages(&text, input);
     if let Err(error) = check_rule_condition(&text, &mut input.findings.template_budget) {
         input.reject_if_new(format!("must be a condition such as \"not open('office')\": {error}"));
     }

@@ -11,6 +11,8 @@ use super::{Budget, Context, FUEL_MAX, TemplateError, is_template};
 
 /// Names that the template language defines.
 pub(super) const BUILT_IN: [&str; 4] = ["range", "dict", "namespace", "loop"];
+/// The function of conditions that tests the customer's language: `speaks('fr')` also holds for `fr-FR`.
+pub const SPEAKS: &str = "speaks";
 /// Variables whose keys are free.
 const MAPS: [&str; 4] = ["contact", "customer", "staff", "system"];
 /// Variables that are called with a name.
@@ -61,7 +63,7 @@ impl Variables {
 /// # Errors
 /// The first mistake.
 pub fn check_text(text: &str, variables: Variables, budget: &mut Budget) -> Result<(), TemplateError> {
-    if is_template(text) { check(&Program::template(text)?, variables, budget) } else { Ok(()) }
+    if is_template(text) { check(&Program::template(text)?, variables, &[], budget) } else { Ok(()) }
 }
 
 /// Checks the condition of a flow step.
@@ -69,7 +71,7 @@ pub fn check_text(text: &str, variables: Variables, budget: &mut Budget) -> Resu
 /// # Errors
 /// The first mistake.
 pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
-    check(&Program::condition(condition)?, Variables::Flow, budget)
+    check(&Program::condition(condition)?, Variables::Flow, &[SPEAKS], budget)
 }
 
 /// Checks the condition of a rule.
@@ -77,7 +79,7 @@ pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), Templ
 /// # Errors
 /// The first mistake.
 pub fn check_rule_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
-    check(&Program::condition(condition)?, Variables::Rule, budget)
+    check(&Program::condition(condition)?, Variables::Rule, &[SPEAKS], budget)
 }
 
 /// The literal names that a template or condition passes to a function, such as `office` in `open('office')`.
@@ -97,9 +99,16 @@ pub fn arguments_of(function: &str, source: &str) -> Vec<String> {
     instructions.windows(2).filter_map(argument).collect()
 }
 
-fn check(program: &Program<'_>, variables: Variables, budget: &mut Budget) -> Result<(), TemplateError> {
+fn check(
+    program: &Program<'_>,
+    variables: Variables,
+    functions: &[&str],
+    budget: &mut Budget,
+) -> Result<(), TemplateError> {
     let used = program.variables();
-    let is_known = |name: &str| variables.names().chain(BUILT_IN).any(|known| known == name);
+    let is_known = |name: &str| {
+        functions.contains(&name) || variables.names().chain(BUILT_IN).any(|known| known == name)
+    };
     if let Some(name) = used.iter().find(|name| !is_known(name)) {
         let hint = hint(name, variables.names());
         let all = variables.names().collect::<Vec<_>>().join(", ");

@@ -15,7 +15,7 @@ mod tests;
 mod url;
 mod values;
 
-pub use check::{Variables, arguments_of, check_condition, check_rule_condition, check_text};
+pub use check::{SPEAKS, Variables, arguments_of, check_condition, check_rule_condition, check_text};
 pub use markdown::literal;
 pub use minijinja::value::Value;
 pub use names::first_name;

@@ -41,6 +41,10 @@ impl Environments {
             text.add_filter(SLICE_STEP, guards::slice_step);
             text.add_filter(EMPTY_CYCLE, guards::empty_cycle);
             text.add_function("range", guards::range);
+            text.add_function(super::SPEAKS, |state: &State<'_, '_>, wanted: String| {
+                let language = state.lookup("language").unwrap_or_default();
+                language.as_str().is_some_and(|it| holdfast_text::language::matches(it, &wanted))
+            });
             for (name, checked) in values::MULTIPLYING_FILTERS {
                 text.add_filter(checked, move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
                     values::apply_multiplying(state, name, arguments)

@@ -48,6 +48,8 @@ fn a_mistake_is_rejected_with_its_line() {
         ("when = 'message', services = ['shop'], queue = 'bank'", "`bank` does not belong to unit `shop`"),
         ("when = 'message', services = ['bank'], mention = ['ann']", "`ann` does not belong to unit `bank`"),
         ("when = 'message', words = ['refund']", "the rule has no effect"),
+        ("when = 'message', note = 'x', languages = ['French']", "must be a language code such as"),
+        ("when = 'message', note = 'x', if = \"speaks('French')\"", "must be a language code such as"),
         ("note = 'x'", "is missing"),
         ("when = 'entered', note = 'x', words = ['refund']", "when the customer writes"),
         ("when = 'entered', dismiss = true", "requires `from`, or a machine"),

@@ -96,8 +96,28 @@ impl Identified {
     /// The directory's result for a request that reflected the events up to `covers`.
     #[must_use]
     pub fn new(result: Identification, covers: Seq) -> Self {
-        let Identification { contact, verified, previous, tags, stamp, blocked, disclosure, is_chosen } =
-            result;
-        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked, disclosure, is_chosen }
+        let Identification {
+            contact,
+            verified,
+            previous,
+            tags,
+            stamp,
+            blocked,
+            disclosure,
+            is_chosen,
+            language,
+        } = result;
+        Self {
+            contact_id: contact,
+            verified,
+            previous,
+            tags,
+            covers,
+            stamp,
+            blocked,
+            disclosure,
+            is_chosen,
+            language,
+        }
     }
 }

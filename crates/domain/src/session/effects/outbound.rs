@@ -225,11 +225,11 @@ impl Session {
             let within = at.since.plus(bot.answer_within).since(now);
             let mut data = self.data.clone();
             data.retain(|key, _| !key.starts_with("staff."));
-            if matches!(bot.protocol, BotProtocol::Knowledge(_)) {
-                data.insert("customer.language".to_owned(), self.language().to_owned());
-                if self.is_on_email() && self.is_bound_for_inbox(rules) {
-                    data.insert(ANSWERS_EMAIL.to_owned(), String::new());
-                }
+            if matches!(bot.protocol, BotProtocol::Knowledge(_))
+                && self.is_on_email()
+                && self.is_bound_for_inbox(rules)
+            {
+                data.insert(ANSWERS_EMAIL.to_owned(), String::new());
             }
             let offered =
                 |name: &String| Some((name.clone(), rules.center.action(name, &rules.service.unit)?.clone()));

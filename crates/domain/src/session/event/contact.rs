@@ -34,6 +34,10 @@ pub struct Identified {
     /// Whether a person chose the contact, which is then not bound to actions.
     #[row(8, default)]
     pub is_chosen: bool,
+    /// The contact's language, for a verified or recognized customer. It is stored as userdata instead.
+    #[store(skip)]
+    #[peer(9)]
+    pub language: Option<String>,
 }
 
 not_redacted!(Identified);
@@ -52,6 +56,7 @@ impl Identified {
             blocked: false,
             disclosure: None,
             is_chosen: false,
+            language: None,
         }
     }
 

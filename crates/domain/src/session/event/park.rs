@@ -89,13 +89,17 @@ pub struct Reopened {
     #[store(6, default)]
     #[peer(6)]
     pub waiting_since: Option<Time>,
+    /// The customer's language. It is stored as userdata instead.
+    #[store(skip)]
+    #[peer(20)]
+    pub language: Option<String>,
 }
 
 impl Reopened {
     /// A link that inherits nothing.
     #[must_use]
     pub const fn new(thread: SessionId, reopens: SessionId) -> Self {
-        Self { thread, reopens, last_agent: None, waiting_since: None }
+        Self { thread, reopens, last_agent: None, waiting_since: None, language: None }
     }
 }
 

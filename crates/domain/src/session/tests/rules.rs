@@ -106,7 +106,7 @@ fn a_rule_is_not_lost_while_the_flow_waits_for_the_contact() {
         assert!(play.session.inbox().is_none());
         play.take_over();
         if let Some(covers) = play.session.pending_identification().filter(|_| directory_responds) {
-            play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers)));
+            play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers).into()));
         }
         play.pass(play.now.plus(60_000));
         assert!(play.session.inbox_assignee().is_some(), "{}", play.transcript());

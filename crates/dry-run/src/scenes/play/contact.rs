@@ -85,7 +85,8 @@ impl Play<'_> {
             blocked: false,
             disclosure: None,
             is_chosen: false,
+            language: None,
         };
-        self.ask(Actor::System, Act::Identified(link))
+        self.ask(Actor::System, Act::Identified(link.into()))
     }
 }

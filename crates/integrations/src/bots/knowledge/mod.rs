@@ -59,7 +59,7 @@ pub(super) async fn take_turn(
     // The rest of the time is for storing the fallback.
     let deadline = shared.clock() + request.within * 3 / 4;
     let library = shared.timeout(request.within, library(context)).await.ok_or(Failure::NoResponse)??;
-    let language = turn.data.get("customer.language").cloned().unwrap_or_default();
+    let language = turn.language.clone();
     let unit = library.center.services.get(&request.service).map(|service| service.unit.clone());
     let last = turn.transcript.iter().rfind(|entry| entry.party == Some(turn.party));
     let dialog = Dialog {
@@ -68,7 +68,12 @@ pub(super) async fn take_turn(
         turn,
         library: &library,
         texts: texts_of(&library.center, &language),
-        scope: Scope { unit: Some(unit.unwrap_or_default()), language, includes_internal: false },
+        scope: Scope {
+            unit: Some(unit.unwrap_or_default()),
+            service: Some(request.service.clone()),
+            language,
+            includes_internal: false,
+        },
         asked: last.and_then(choices_of).unwrap_or_default(),
         deadline,
     };

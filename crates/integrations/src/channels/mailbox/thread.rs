@@ -29,6 +29,7 @@ impl Arrival<'_> {
         ]));
         let spam = if headers.is_spam() { "true" } else { "" };
         event.data.insert(keys::SPAM_SUSPECTED.to_owned(), spam.to_owned());
+        event.data.extend(crate::channels::incoming::locale(headers.language.as_deref()));
         let is_forged = dmarc(self.mailbox, headers) == Dmarc::Fail;
         let is_bulk = origin.kind == keys::UNATTENDED && email.kind != Kind::Message;
         let is_direct = !is_forged && origin.relays.is_empty() && origin.forward.is_none();

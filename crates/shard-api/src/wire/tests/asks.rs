@@ -165,7 +165,7 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
     let acts = vec![BotAct::Tags(tag_change())];
     vec![
         ("create-reopened", Act::Create { init, customer: None, text: None }),
-        ("identified", Act::Identified(identified())),
+        ("identified", Act::Identified(identified().into())),
         ("consult", Act::Consult(Consult { target, mode, note: note(), checked: true })),
         ("end-consult", Act::EndConsult { consult: Seq(5) }),
         ("pull", Act::Pull(Pull { from: Some(ann()), to: Some(AgentId("sam".into())), reservation })),

@@ -125,6 +125,7 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
         blocked: false,
         disclosure: None,
         is_chosen: false,
+        language: None,
         contact: CONTACT,
         verified: true,
         previous,

@@ -60,6 +60,10 @@ impl Worker {
         journal.is_identifying = false;
         let Some(result) = result else { return self.effects(journal) };
         let id = MessageId(format!("contact-{:032x}", self.services.runtime.random()));
-        self.deliver(journals, key, PendingInput::internal(Actor::System, id, Act::Identified(result)));
+        self.deliver(
+            journals,
+            key,
+            PendingInput::internal(Actor::System, id, Act::Identified(result.into())),
+        );
     }
 }

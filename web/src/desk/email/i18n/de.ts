@@ -14,7 +14,7 @@ const de: EmailTexts = {
   quote: "Zitat",
   signature: "Signatur",
   editSignature: "Eigene Signatur bearbeiten",
-  ownSignature: "Ihre Signatur für alle Ihre E-Mails",
+  ownSignature: "Ihre Signatur für dieses Postfach",
   saveSignature: "Speichern",
   defaultSignature: "Die des Postfachs verwenden",
   discard: "Entwurf verwerfen",

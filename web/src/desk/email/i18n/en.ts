@@ -13,7 +13,7 @@ const en = {
   quote: "Quote",
   signature: "Signature",
   editSignature: "Edit your signature",
-  ownSignature: "Your signature, for all your emails",
+  ownSignature: "Your signature for this mailbox",
   saveSignature: "Save",
   defaultSignature: "Use the mailbox's",
   discard: "Discard the draft",

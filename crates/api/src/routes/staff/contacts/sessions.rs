@@ -100,7 +100,7 @@ fn link_context(summary: &Summary, contact: Option<Contact>) -> Context {
     let contact_id = head.contact_id.unwrap_or_else(|| head.id.into());
 
     let known = Known::of(summary, "");
-    let language = known.languages.first().cloned().unwrap_or_default();
+    let language = known.language.clone();
     let mut context = known.into_context();
     context.put_all("contact", link_attributes(&head.contact, contact.as_ref()));
     context.put("contact_id", contact_id.to_string());

@@ -47,6 +47,9 @@ pub(super) struct ArticleContent {
     /// Empty for all units.
     #[serde(default)]
     units: Vec<String>,
+    /// The services whose bot, widget and agents find it. Empty for all.
+    #[serde(default)]
+    services: Vec<String>,
     /// Examples of what customers ask.
     #[serde(default)]
     questions: Vec<String>,
@@ -57,8 +60,8 @@ pub(super) struct ArticleContent {
 
 impl ArticleContent {
     pub(super) fn with_id(self, id: String) -> Article {
-        let Self { title, text, language, url, units, questions, internal } = self;
-        Article { id, title, text, language, url, units, questions, internal }
+        let Self { title, text, language, url, units, services, questions, internal } = self;
+        Article { id, title, text, language, url, units, services, questions, internal }
     }
 }
 
@@ -72,6 +75,8 @@ struct ArticleList {
     units: Vec<String>,
     /// Whether the caller may write articles for all units.
     may_share: bool,
+    /// The services of `units`.
+    services: Vec<String>,
     search: ArticleSearchState,
     /// Why the embedding model fails.
     #[schema(required)]
@@ -132,9 +137,11 @@ async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<Articl
     };
     let articles = catalog.articles().filter(|article| editor.may_read(article)).map(entry).collect();
     let units = editor.units.clone().unwrap_or_else(|| center.units.keys().cloned().collect());
+    let own = center.services.iter().filter(|(_, service)| units.contains(&service.unit));
+    let services = own.map(|(name, _)| name.clone()).collect();
     let version = catalog.version;
     let may_share = editor.units.is_none();
-    Ok(Json(ArticleList { version, articles, units, may_share, search, search_error }))
+    Ok(Json(ArticleList { version, articles, units, may_share, services, search, search_error }))
 }
 
 /// A version, or else the active one.
@@ -168,9 +175,9 @@ async fn get_article(
     let editor = caller.article_editor()?;
     let version = params.number::<u64>("version")?;
     let catalog = catalog(&editor, version).await?;
-    let Article { id: _, title, text, language, url, units, questions, internal } =
+    let Article { id: _, title, text, language, url, units, services, questions, internal } =
         readable(&editor, &catalog, &id)?.clone();
-    Ok(Json(ArticleContent { title, text, language, url, units, questions, internal }))
+    Ok(Json(ArticleContent { title, text, language, url, units, services, questions, internal }))
 }
 
 /// Export articles

@@ -18,7 +18,6 @@ use holdfast_integrations::knowledge::search::Search;
 use holdfast_integrations::model::{Client, Feature};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::{Hit, Scope};
-use holdfast_knowledge::language_tag;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -83,14 +82,13 @@ impl FromRequestParts<Arc<ApiState>> for Assisted {
 
 impl Assisted {
     fn customer_language(&self) -> &str {
-        let summary = self.conversation.summary();
-        let language = summary.data.get("customer.language").or(summary.head.contact.get("language"));
-        language.map_or("", String::as_str)
+        self.conversation.summary().language()
     }
 
     fn scope(&self, includes_internal: bool) -> Scope {
-        let unit = Some(self.conversation.summary().head.unit.clone());
-        Scope { unit, language: self.customer_language().to_owned(), includes_internal }
+        let head = &self.conversation.summary().head;
+        let (unit, service) = (Some(head.unit.clone()), Some(head.service.clone()));
+        Scope { unit, service, language: self.customer_language().to_owned(), includes_internal }
     }
 
     fn client(&self, feature: Feature) -> Result<Client, Code> {
@@ -104,7 +102,7 @@ impl Assisted {
 
 /// It becomes part of a prompt, and a customer can choose it, so it must be a code.
 fn language(typed: &str) -> Result<String, Problem> {
-    language_tag(typed)
+    holdfast_text::language::tag(typed)
         .ok_or_else(|| Problem::malformed("language", "`language` must be a code such as de or pt-BR"))
 }
 
@@ -164,7 +162,7 @@ fn suggested(hit: &Hit) -> SuggestedArticle {
 
 /// Find articles for a conversation
 ///
-/// Searches the articles of the conversation's unit. It needs no model. Bot accounts and the staff of other units
+/// Searches the articles of the conversation's service, without a model. Bot accounts and the staff of other units
 /// get only public ones.
 #[utoipa::path(post, path = "/v1/sessions/{session}/assist/articles", tag = "knowledge", request_body = AssistQuery,
     responses((status = 200, body = SuggestedArticles), (status = 409, description = "assist_off")))]

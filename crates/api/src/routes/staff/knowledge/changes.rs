@@ -185,6 +185,13 @@ impl Edit {
                 let why = format!("another unit has an article `{}`; use another file name or `id`", new.id);
                 return Err(unchanged(Code::Malformed, "files", &why));
             }
+            if new.services.is_empty() {
+                new.services.clone_from(&old.services);
+            } else if !new.services.iter().any(|service| old.is_for_service(service)) {
+                let why =
+                    format!("another service has an article `{}`; use another file name or `id`", new.id);
+                return Err(unchanged(Code::Malformed, "files", &why));
+            }
             if new.questions.is_empty() {
                 new.questions.clone_from(&old.questions);
             }
@@ -215,6 +222,18 @@ impl Edit {
         {
             let why = format!("the article `{id}` names the unit `{unit}`, which does not exist");
             return Err(unchanged(Code::Malformed, "units", &why));
+        }
+        let is_new = |name: &&String| matches!(change, Change::Added(_)) || !old.services.contains(name);
+        for name in new.services.iter().filter(is_new) {
+            // A node of the previous release would offer the article in every service.
+            if center.level < 7 {
+                return Err(Code::LevelTooLow.into());
+            }
+            if !center.services.get(name).is_some_and(|service| new.is_for(&service.unit)) {
+                let why =
+                    format!("the article `{id}` names the service `{name}`, which its units do not have");
+                return Err(unchanged(Code::Malformed, "services", &why));
+            }
         }
         Ok(ArticleChange {
             id,
@@ -324,8 +343,8 @@ struct ArticleImport {
     /// anything in the files is unreadable, or if they are only a part of an export.
     #[serde(default)]
     prune: bool,
-    /// Takes the files as they are. By default an article stays internal, and keeps its units and example
-    /// questions if its file has none.
+    /// Takes the files as they are. By default an article stays internal, and keeps its units, services and
+    /// example questions if its file has none.
     #[serde(default)]
     overwrite: bool,
 }

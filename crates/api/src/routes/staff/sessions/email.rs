@@ -40,6 +40,6 @@ async fn show_email_channel(
     Ok(Json(EmailChannel {
         whole: center.takes_whole_emails(service),
         from: mailbox.address().to_owned(),
-        signature: caller.signature(mailbox).await?,
+        signature: caller.signature(&name, mailbox).await?,
     }))
 }

@@ -68,7 +68,7 @@ struct StaffAccount {
     /// Null if the browser decides.
     #[schema(required)]
     language: Option<StaffLanguage>,
-    /// The Markdown below the agent's whole emails; null if they have the mailbox's signature.
+    /// The Markdown below the agent's whole emails, if it was set without a channel.
     #[schema(required)]
     signature: Option<String>,
     password: PasswordState,
@@ -151,6 +151,9 @@ async fn set_language(
 struct SignaturePreference {
     /// Markdown of up to 2,000 bytes. Null selects the mailbox's signature, and an empty text none.
     signature: Option<String>,
+    /// The email channel whose emails it signs. Without one, it applies only while the caller's units have one
+    /// mailbox.
+    channel: Option<String>,
 }
 
 /// Set the signature of the caller's whole emails
@@ -166,7 +169,21 @@ async fn set_signature(
     if signature.as_ref().is_some_and(|text| text.len() > SIGNATURE_BYTES) {
         return Err(Problem::malformed("signature", "`signature` must have at most 2,000 bytes."));
     }
-    roster.update_security(agent, |row| row.signature.clone_from(&signature)).await?;
+    let mailboxes = caller.mailboxes();
+    if body.channel.as_ref().is_some_and(|name| !mailboxes.contains(name)) {
+        return Err(Problem::malformed("channel", "`channel` must be an email channel of your units."));
+    }
+    let channel = body.channel.filter(|_| roster.center().level >= 7);
+    let is_only = mailboxes.len() == 1;
+    let change = |row: &mut AccountSecurity| {
+        row.signatures
+            .retain(|name, _| !is_only && mailboxes.contains(name) && Some(name) != channel.as_ref());
+        row.signatures.extend(channel.clone().zip(signature.clone()));
+        if is_only || channel.is_none() {
+            row.signature = signature.clone().filter(|_| channel.is_none());
+        }
+    };
+    roster.update_security(agent, change).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

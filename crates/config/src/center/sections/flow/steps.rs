@@ -70,6 +70,7 @@ fn step_name(name: String, input: &mut Input<'_>) -> Option<String> {
 }
 
 fn condition(text: String, input: &mut Input<'_>) -> Option<String> {
+    crate::center::sections::rule::check_languages(&text, input);
     if let Err(error) = check_condition(&text, &mut input.findings.template_budget) {
         input.reject_if_new(format!("must be a condition such as \"open('office')\": {error}"));
     }

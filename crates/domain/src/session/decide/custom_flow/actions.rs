@@ -166,10 +166,11 @@ impl<'a> DecisionBuilder<'a> {
             }
             return;
         }
-        let full = self.rules.center.queues.get(&line.queue).is_none_or(|queue| {
+        let name = self.state.routed(&line.queue, self.rules);
+        let full = self.rules.center.queues.get(name).is_none_or(|queue| {
             self.state.line.place.is_none()
                 && !self.rules.service.asynchronous.enabled
-                && self.rules.queues.queue(&line.queue).0 >= queue.limit
+                && self.rules.queues.queue(name).0 >= queue.limit
         });
         if full {
             return self.end_step("full");
@@ -185,9 +186,10 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     pub(super) fn line_up(&mut self, line: &QueueStep) {
-        let queue_priority = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
+        let name = self.state.routed(&line.queue, self.rules);
+        let queue_priority = self.rules.center.queues.get(name).map_or(0, |queue| queue.priority);
         let priority = self.priority(line).unwrap_or(queue_priority);
-        self.wait_in(line.queue.clone(), priority);
+        self.wait_in(name.to_owned(), priority);
     }
 
     /// The priority that a queue step sets, if any.

@@ -96,13 +96,6 @@ impl Session {
             .unwrap_or_default()
     }
 
-    /// The customer's language; empty if unknown.
-    #[must_use]
-    pub fn language(&self) -> &str {
-        let of_contact = || self.init.as_ref()?.contact.get("language");
-        self.data.get("customer.language").or_else(of_contact).map_or("", String::as_str)
-    }
-
     /// The current or most recent agent.
     fn last_agent(&self) -> Option<&AgentId> {
         let work = self.line.work.as_ref().map(|work| &work.agent);

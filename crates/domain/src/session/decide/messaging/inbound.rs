@@ -8,6 +8,7 @@ use super::choices::Reading;
 use super::email::mark_new_text;
 use crate::session::content::Rich;
 use crate::session::decide::DecisionBuilder;
+use crate::session::decide::language::LANGUAGE_LEVEL;
 use crate::session::event::{
     Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseReason,
     DeliveryTarget, EventKind, LinkKind, Linked, MediaRef, MessageDeleted, MessageEdited, MessageMeta,
@@ -15,7 +16,7 @@ use crate::session::event::{
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
-use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Rejection, Session, email};
+use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Rejection, Session, email, language};
 
 const NO_CONTENT: Rejection = Rejection::Malformed { field: "text", wants: "is empty" };
 
@@ -201,6 +202,9 @@ impl DecisionBuilder<'_> {
         }
         let mut data = event.data.clone();
         data.get_mut(email::ASKED_BY).into_iter().for_each(String::clear);
+        if self.state.known_language().is_some() || !self.rules.has_level(LANGUAGE_LEVEL) {
+            data.remove(language::LOCALE);
+        }
         self.keep(data);
     }
 

@@ -4,7 +4,7 @@
 use holdfast_base::codec::Row;
 use holdfast_base::types::{PartyId, Seq, SessionId, Time};
 
-use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect};
+use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect, Reopened};
 use crate::session::{Phase, Rejection, Session};
 
 /// The nickname of a customer who gave none.
@@ -130,14 +130,19 @@ impl Session {
         (!is_found).then(|| not_found(previous))
     }
 
+    /// The next conversation inherits no guess of the language, which would end its detection.
+    fn continuation(&self) -> Reopened {
+        Reopened { language: self.known_language().cloned(), ..self.head().continuation() }
+    }
+
     fn merged_redirect(&self) -> Option<Redirect> {
         let into = self.merged_into()?;
-        Some(Redirect::Merged { into, reopened: self.head().continuation(), history: self.send_history() })
+        Some(Redirect::Merged { into, reopened: self.continuation(), history: self.send_history() })
     }
 
     fn closed_redirect(&self) -> Option<Redirect> {
         if self.is_final_on_channel() {
-            let reopened = self.head().continuation();
+            let reopened = self.continuation();
             return Some(Redirect::Continue { reopened, history: self.send_history() });
         }
         (!self.is_open_on_channel()).then_some(Redirect::Closed)

@@ -77,7 +77,7 @@ fn proposal(action: &str, arguments: &str) -> BotAct {
 impl Play {
     fn identify(&mut self) {
         if let Some(covers) = self.session.pending_identification() {
-            self.ask(Actor::System, Act::Identified(Identified::unlinked(self.session.id(), covers)));
+            self.ask(Actor::System, Act::Identified(Identified::unlinked(self.session.id(), covers).into()));
         }
     }
 

@@ -42,12 +42,13 @@ fn link(play: &Play, verified: bool, stamp: u8) -> Identified {
         blocked: false,
         disclosure: None,
         is_chosen: false,
+        language: None,
     }
 }
 
 fn identify(play: &mut Play, verified: bool, stamp: u8) {
     let result = link(play, verified, stamp);
-    play.ask(Actor::System, Act::Identified(result));
+    play.ask(Actor::System, Act::Identified(result.into()));
 }
 
 fn messages(play: &Play) -> Vec<&str> {
@@ -96,7 +97,7 @@ fn only_the_system_links_and_an_older_or_repeated_result_changes_nothing() {
     let mut play = create(Play::new());
     for who in ["customer", "sam", "crm"] {
         let result = link(&play, true, 9);
-        play.ask(play.by(who), Act::Identified(result));
+        play.ask(play.by(who), Act::Identified(result.into()));
     }
     assert_eq!(play.session.head().contact_id, None);
     identify(&mut play, true, 7);
@@ -114,7 +115,7 @@ fn userdata_identifies_a_conversation_until_it_has_a_link() {
     let early = Identified::unlinked(play.session.id(), play.session.seq());
     play.script("+1s customer sets customer.email Ann@Example.com");
     let seq = play.session.seq();
-    play.ask(Actor::System, Act::Identified(early));
+    play.ask(Actor::System, Act::Identified(early.into()));
     assert_eq!(play.session.pending_identification(), Some(seq));
     let request = play.session.identify_request(&play.center).conversation;
     assert_eq!(
@@ -145,8 +146,8 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
     play.center.tags.extend(["vip", "refund"].map(|name| (name.to_owned(), tag.clone())));
     let mut play = create(play);
     let first = link(&play, true, 5);
-    play.ask(Actor::System, Act::Identified(first.clone()));
-    play.ask(Actor::System, Act::Identified(first));
+    play.ask(Actor::System, Act::Identified(first.clone().into()));
+    play.ask(Actor::System, Act::Identified(first.into()));
     assert_eq!(messages(&play), ["refund"]);
     let tags = play.session.identify_request(&play.center).tags.unwrap();
     assert_eq!((tags.add, tags.remove), (vec!["refund".to_owned()], vec!["vip".to_owned()]));

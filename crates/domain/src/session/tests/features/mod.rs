@@ -5,6 +5,7 @@ mod consult;
 mod contact;
 mod deadlines;
 mod erasure;
+mod language;
 mod park;
 mod pull;
 mod routing;

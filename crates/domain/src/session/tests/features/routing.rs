@@ -33,7 +33,7 @@ fn create(play: &mut Play, contact: &[(&str, &str)]) {
 fn identify(play: &mut Play) {
     let unlinked = Identified::unlinked(play.session.id(), play.session.pending_identification().unwrap());
     let previous = Some(Previous { session: SessionId([1; 16]), agent: AgentId("adam".into()), at: Time(1) });
-    play.ask(Actor::System, Act::Identified(Identified { previous, stamp: 1, ..unlinked }));
+    play.ask(Actor::System, Act::Identified(Identified { previous, stamp: 1, ..unlinked }.into()));
 }
 
 fn request(play: &Play) -> RoutingRequest {

@@ -79,7 +79,7 @@ fn receive(play: &mut Play, kind: ChannelEventKind) {
     let event = ChannelEvent { address: "77".into(), init, ..ChannelEvent::new("chat", kind) };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     if let Some(covers) = play.session.pending_identification() {
-        play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers)));
+        play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers).into()));
     }
 }
 
@@ -332,7 +332,7 @@ fn a_blocked_customer_is_not_listed() {
         Act::Create { init, customer: Some("Ann".into()), text: Some("Hi".into()) },
     );
     let link = Identified { blocked: true, ..Identified::unlinked(play.session.id(), Seq(1)) };
-    play.ask(Actor::System, Act::Identified(link));
+    play.ask(Actor::System, Act::Identified(link.into()));
     assert_eq!(ending(play, ""), None);
 }
 

@@ -65,7 +65,7 @@ fn on_channel() -> Play {
         ChannelEventKind::Message(ChannelMessage { text: "Hi".into(), ..ChannelMessage::default() }),
     );
     let covers = play.session.pending_identification().unwrap();
-    play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers)));
+    play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers).into()));
     play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play
 }

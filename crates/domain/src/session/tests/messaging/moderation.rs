@@ -87,7 +87,7 @@ fn retractions_are_bounded() {
 fn a_blocked_visitor_is_told_so_and_the_chat_closes() {
     let mut play = Play::at(Start::Waiting);
     let link = Identified::unlinked(play.session.id(), play.session.seq());
-    play.ask(Actor::System, Act::Identified(Identified { blocked: true, stamp: 1, ..link }));
+    play.ask(Actor::System, Act::Identified(Identified { blocked: true, stamp: 1, ..link }.into()));
     assert_ne!(play.session.phase(), Phase::Online);
     assert_eq!(play.view("customer").matches("Chat is not available").count(), 1);
 }

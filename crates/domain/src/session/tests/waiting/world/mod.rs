@@ -133,7 +133,7 @@ impl World {
         let is_accepted = self.play.session.seq() > before;
         if let Some(covers) = self.play.session.pending_identification() {
             let link = Identified::unlinked(self.play.session.id(), covers);
-            self.play.ask(Actor::System, Act::Identified(link));
+            self.play.ask(Actor::System, Act::Identified(link.into()));
         }
         is_accepted
     }

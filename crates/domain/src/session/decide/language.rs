@@ -1,0 +1,70 @@
+//! Finds the customer's language, and the queue that a rule chooses for it. The results are events, so replay
+//! never detects.
+
+use holdfast_config::center::Rule;
+use holdfast_config::center::templates::{SPEAKS, arguments_of};
+use holdfast_text::{date, language};
+
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::Target;
+use crate::session::language::FOUND;
+use crate::session::{DecisionContext, Draft, Session};
+
+/// The level from which a conversation stores a language that nobody chose.
+pub(super) const LANGUAGE_LEVEL: u32 = 7;
+/// Detection ends after this many messages of all parties, about five of them the customer's.
+const MESSAGES_MAX: u64 = 12;
+
+impl Session {
+    /// The language of the customer's message among these drafts. It reads no text once the language is known.
+    pub(super) fn detect_language(
+        &self,
+        drafts: &[Draft],
+        rules: &DecisionContext<'_>,
+    ) -> Option<&'static str> {
+        if self.tally.messages > MESSAGES_MAX
+            || self.known_language().is_some()
+            || !rules.has_level(LANGUAGE_LEVEL)
+        {
+            return None;
+        }
+        let mut written = drafts.iter().filter(|it| self.is_customer_writing(&it.by, &it.what));
+        language::detect(written.find_map(|it| it.what.main_text())?).filter(|code| is_expected(code, rules))
+    }
+
+    /// The queue that a rule's choice puts in the place of the service's own.
+    pub(super) fn routed<'a>(&self, queue: &'a str, rules: &DecisionContext<'a>) -> &'a str {
+        let chosen = self.line.routed.as_ref().filter(|_| queue == rules.service.queue);
+        chosen.and_then(|name| rules.center.queues.get_key_value(name)).map_or(queue, |(name, _)| name)
+    }
+}
+
+/// Whether the widget has the language, or a rule or flow names it. Any other is more likely a mistake.
+fn is_expected(code: &str, rules: &DecisionContext<'_>) -> bool {
+    let is_named = |name: &String| language::is_same(name, code);
+    let is_asked = |source: &str| arguments_of(SPEAKS, source).iter().any(is_named);
+    let in_rule =
+        |rule: &Rule| rule.languages.iter().any(is_named) || rule.condition.as_deref().is_some_and(is_asked);
+    let flow = rules.service.flow.as_ref().and_then(|name| rules.center.flows.get(name));
+    date::languages().any(|known| known == code)
+        || rules.center.rules.all().iter().any(|(_, rule)| in_rule(rule))
+        || flow.is_some_and(|flow| flow.steps.iter().any(|step| step.templates().any(|it| is_asked(it))))
+}
+
+impl DecisionBuilder<'_> {
+    /// Stores a language that was detected, inherited or read from the contact.
+    pub(super) fn store_language(&mut self, found: Option<&str>) {
+        if let Some(tag) = found.and_then(language::tag).filter(|_| self.rules.has_level(LANGUAGE_LEVEL)) {
+            self.keep([(FOUND.to_owned(), tag)].into());
+        }
+    }
+
+    /// The queue that a matching rule chooses outside the inbox. Only the first such rule counts.
+    pub(super) fn queue_by_language(&self, rule: &Rule) -> Option<String> {
+        let line = &self.state.line;
+        let is_open =
+            line.routed.is_none() && !line.sent && line.work.is_none() && self.state.inbox().is_none();
+        let queue = rule.queue.clone().filter(|_| is_open && !rule.languages.is_empty())?;
+        self.destination(&Target::Queue(queue)).ok().map(|(queue, _)| queue)
+    }
+}

@@ -1,0 +1,166 @@
+//! Detection of the language, its other sources, and the queue that a rule chooses for it.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_config::center::{Source, parse};
+
+use crate::session::event::*;
+use crate::session::input::Act;
+use crate::session::tests::flows::with;
+use crate::session::tests::play::{Play, replay, session_init};
+
+const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.";
+const FRENCH: &str = "Bonjour, je n'ai toujours pas reçu ma commande, pouvez-vous m'aider ?";
+const FINNISH: &str = "Hyvää päivää, tilaukseni ei ole vieläkään saapunut, voisitteko auttaa minua?";
+const RULES: &str = r#"
+unit.main.title = "Main"
+queue = { support.unit = "main", billing.unit = "main" }
+service.chat = { unit = "main", queue = "support" }
+rule.france = { when = "message", languages = ["fr", "fi"], queue = "billing" }
+rule.germany = { when = "message", languages = ["de"], queue = "support" }
+"#;
+
+fn current(mut play: Play) -> Play {
+    play.center.level = 7;
+    play
+}
+
+fn routing(play: Play) -> Play {
+    let mut play = current(play);
+    play.center.rules = parse(&[Source { name: "center.toml", text: RULES }]).unwrap().rules;
+    play
+}
+
+fn create(mut play: Play, init: SessionInit, text: &str) -> Play {
+    let act = Act::Create { init: Box::new(init), customer: Some("Ann".into()), text: Some(text.into()) };
+    play.ask(play.by("customer"), act);
+    play
+}
+
+fn start(play: Play, text: &str) -> Play {
+    create(play, session_init(), text)
+}
+
+fn send(play: &mut Play, text: &str) {
+    let act = Act::Send { text: text.into(), rich: None, audience: Audience::All, reply_to: None };
+    play.ask(play.by("customer"), act);
+}
+
+fn choose(play: &mut Play, language: &str) {
+    let set = BTreeMap::from([("customer.language".to_owned(), language.to_owned())]);
+    play.ask(play.by("customer"), Act::Data { set, remove: Vec::new() });
+}
+
+fn queues(play: &Play) -> Vec<&str> {
+    let queued = play.events.iter().filter_map(|event| match &event.what {
+        EventKind::Queued { queue, .. } => Some(queue.as_str()),
+        _ => None,
+    });
+    queued.collect()
+}
+
+#[test]
+fn the_first_clear_message_decides_once() {
+    let mut play = start(current(Play::new()), "ok");
+    assert_eq!(play.session.language(), "");
+    send(&mut play, GERMAN);
+    let seq = play.session.seq();
+    send(&mut play, FRENCH);
+    assert_eq!((play.session.language(), play.session.seq()), ("de", seq.next()));
+    assert_eq!(replay(&play.events).language(), "de");
+    choose(&mut play, "it");
+    assert_eq!(play.session.language(), "it");
+}
+
+#[test]
+fn nothing_is_detected_late_or_at_level_6() {
+    let mut play = start(current(Play::new()), "ok");
+    for _ in 0..12 {
+        play.pass(play.now.plus(2_000));
+        send(&mut play, "ok");
+    }
+    send(&mut play, GERMAN);
+    assert_eq!((play.session.language(), play.session.head().messages >= 14), ("", true));
+    let mut play = Play::new();
+    play.center.level = 6;
+    assert_eq!(start(play, GERMAN).session.language(), "");
+}
+
+#[test]
+fn a_language_that_the_widget_lacks_counts_only_if_a_rule_names_it() {
+    assert_eq!(start(current(Play::new()), FINNISH).session.language(), "");
+    assert_eq!(start(routing(Play::new()), FINNISH).session.language(), "fi");
+}
+
+#[test]
+fn the_quoted_original_of_an_email_decides_nothing() {
+    let mut play = current(Play::new());
+    let address = String::from("ann@example.com");
+    let origin = ChannelOrigin { name: "mail".into(), address: address.clone(), ..ChannelOrigin::default() };
+    let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
+    let text = "Ja.\n\n> Thank you for your order. We would like to know whether the parcel has arrived.";
+    let message = ChannelMessage { text: text.into(), ..ChannelMessage::default() };
+    let facts = [("email.kind", "personal"), ("email.new_lines", "0-1")];
+    let facts = facts.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
+    let event = ChannelEvent::new("mail", ChannelEventKind::Message(message));
+    let event = ChannelEvent { address, init, facts, is_checked: true, ..event };
+    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    assert!(play.session.head().messages > 0, "{}", play.transcript());
+    assert_eq!(play.session.language(), "");
+}
+
+#[test]
+fn the_next_conversation_inherits_the_language() {
+    let first = start(current(Play::new()), GERMAN);
+    let reopened = Some(Box::new(first.session.head().continuation()));
+    let next = create(current(Play::new()), SessionInit { reopened, ..session_init() }, FRENCH);
+    assert_eq!(next.session.language(), "de");
+}
+
+#[test]
+fn a_rule_waits_for_the_language_of_the_contact() {
+    let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
+    let mut play = create(routing(Play::new()), SessionInit { contact, ..session_init() }, GERMAN);
+    let link = Identified::unlinked(SessionId([1; 16]), Seq(1));
+    let link = Identified { verified: true, stamp: 1, language: Some("fr_CA".into()), ..link };
+    play.ask(Actor::System, Act::Identified(link.into()));
+    assert_eq!((play.session.language(), queues(&play)), ("fr-ca", vec!["billing"]));
+}
+
+#[test]
+fn a_rule_chooses_the_first_queue_of_a_live_chat() {
+    let flow = || with("flow.main = [{ step = 'agent', queue = 'support' }]");
+    for play in [Play::new(), flow()] {
+        assert_eq!(queues(&start(routing(play), FRENCH)), ["billing"]);
+    }
+}
+
+#[test]
+fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
+    for play in [Play::new(), with("flow.main = [{ step = 'agent', queue = 'support' }]")] {
+        let mut play = start(routing(play), "ok");
+        let (_, since) = play.session.waits_since().unwrap();
+        play.pass(play.now.plus(5_000));
+        choose(&mut play, "fr-FR");
+        send(&mut play, "ok");
+        choose(&mut play, "de");
+        send(&mut play, "ok");
+        play.take_over();
+        assert_eq!(queues(&play), ["support", "billing"]);
+        assert_eq!(play.session.waits_since(), Some(("billing", since)));
+    }
+}
+
+#[test]
+fn a_flow_condition_matches_every_region() {
+    let flow = r#"flow.main = [
+      { step = "france", if = "speaks('fr')", queue = "billing" },
+      { step = "others", queue = "support" },
+    ]"#;
+    for (language, queue) in [("fr-FR", "billing"), ("fr", "billing"), ("fry", "support")] {
+        let data = BTreeMap::from([("customer.language".to_owned(), language.to_owned())]);
+        let play = create(current(with(flow)), SessionInit { data, ..session_init() }, "ok");
+        assert_eq!(queues(&play), [queue], "{language}");
+    }
+}

@@ -1,0 +1,89 @@
+//! Language tags such as `pt-BR`, and the detection of a message's language.
+
+/// Characters of a message that detection reads.
+const SAMPLE_CHARS: usize = 1_000;
+/// A shorter text decides nothing.
+const LETTERS_MIN: usize = 10;
+/// Above this confidence, fewer than 1% of chat messages get a wrong language.
+const CONFIDENCE_MIN: f64 = 0.5;
+/// The detector's ISO 639-3 codes, each with the code that browsers use.
+const CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn bul:bg cat:ca ces:cs cmn:zh cym:cy \
+    dan:da deu:de ell:el eng:en epo:eo est:et fin:fi fra:fr guj:gu heb:he hin:hi hrv:hr hun:hu hye:hy ind:id \
+    ita:it jav:jv jpn:ja kan:kn kat:ka khm:km kor:ko lat:la lav:lv lit:lt mal:ml mar:mr mkd:mk mya:my nep:ne \
+    nld:nl nob:nb ori:or pan:pa pes:fa pol:pl por:pt ron:ro rus:ru sin:si slk:sk slv:sl sna:sn spa:es srp:sr \
+    swe:sv tam:ta tel:te tgl:tl tha:th tuk:tk tur:tr ukr:uk urd:ur uzb:uz vie:vi yid:yi zul:zu";
+
+/// A language code such as `pt_BR` in the form `pt-br`; `None` if it is malformed.
+#[must_use]
+pub fn tag(typed: &str) -> Option<String> {
+    let tag = typed.trim().to_ascii_lowercase().replace('_', "-");
+    let primary = primary(&tag);
+    let is_valid = (2..=3).contains(&primary.len())
+        && primary.bytes().all(|byte| byte.is_ascii_lowercase())
+        && tag.len() <= 20
+        && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    is_valid.then_some(tag)
+}
+
+fn primary(tag: &str) -> &str {
+    tag.split(['-', '_']).next().unwrap_or_default()
+}
+
+/// Whether two codes name the same language, in any region.
+#[must_use]
+pub fn is_same(a: &str, b: &str) -> bool {
+    primary(a).eq_ignore_ascii_case(primary(b))
+}
+
+/// Whether `language` is `wanted` or one of its variants: `fr-FR` matches `fr`, but not `fr-CA`.
+#[must_use]
+pub fn matches(language: &str, wanted: &str) -> bool {
+    let mut parts = language.split(['-', '_']);
+    !language.is_empty()
+        && wanted.split(['-', '_']).all(|part| parts.next().is_some_and(|it| it.eq_ignore_ascii_case(part)))
+}
+
+/// The two-letter code of a text's language, unless that is in doubt. URLs and addresses do not count.
+#[must_use]
+pub fn detect(text: &str) -> Option<&'static str> {
+    let end = text.char_indices().nth(SAMPLE_CHARS).map_or(text.len(), |(at, _)| at);
+    let is_prose = |word: &&str| !["@", "://", "www."].iter().any(|mark| word.contains(mark));
+    let sample = text[..end].split_whitespace().filter(is_prose).collect::<Vec<_>>().join(" ");
+    sample.chars().filter(|c| c.is_alphabetic()).nth(LETTERS_MIN - 1)?;
+    // An allowlist would force every other language into one of the listed ones.
+    let found = whatlang::detect(&sample).filter(|found| found.confidence() > CONFIDENCE_MIN)?;
+    CODES.split(' ').find_map(|pair| pair.strip_prefix(found.lang().code())?.strip_prefix(':'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sentence_decides_and_a_scrap_does_not() {
+        for (text, language) in [
+            ("Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.", Some("de")),
+            ("Bonjour, je n'ai toujours pas reçu ma commande, pouvez-vous m'aider ?", Some("fr")),
+            ("注文した商品がまだ届いていません。", Some("ja")),
+            ("ok", None),
+            ("👍🎉👍🎉👍🎉👍🎉👍🎉👍🎉", None),
+            ("ok https://example.com/where-is-the-order-that-i-have-placed thomas.mueller@example.com", None),
+        ] {
+            assert_eq!(detect(text), language, "{text}");
+        }
+    }
+
+    #[test]
+    fn every_detectable_language_has_a_code() {
+        let codes: Vec<_> = CODES.split(' ').filter_map(|pair| pair.split_once(':')).collect();
+        for language in whatlang::Lang::all() {
+            assert!(codes.iter().any(|(long, short)| *long == language.code() && short.len() == 2));
+        }
+    }
+
+    #[test]
+    fn a_general_code_matches_its_variants_only() {
+        assert!(matches("fr-FR", "fr") && matches("FR", "fr") && matches("pt_BR", "pt-br"));
+        assert!(!matches("fil-PH", "fi") && !matches("fr", "fr-ca") && !matches("", ""));
+    }
+}

@@ -1,0 +1,88 @@
+//! A channel's customer gets responses in their language, and two brands do not mix their emails.
+
+use holdfast_provider_simulator::Kind;
+use serde_json::json;
+
+use super::resume::Email;
+use super::support::Harness;
+use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+const RESPONSES: &str = "[response.sorry]\ntext = { en = 'Sorry', de = 'Entschuldigung', fr = 'Pardon' }\n";
+const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.";
+
+#[tokio::test]
+async fn responses_follow_the_app_then_the_text_then_the_contact() {
+    let harness = Harness::start(&[Kind::Telegram]).await;
+    harness.staff("PUT", "/v1/responses").header("if-match", "0").text(RESPONSES).send().await.good();
+    let phone = harness.phone(Kind::Telegram, 1);
+    phone.text("ok").await;
+    let session = harness.session(&phone).await;
+    let ann = harness.agent(&session).await;
+    let await_response = async |session: &str, text: &str| {
+        until(text, || async {
+            let found = harness.staff("GET", &format!("/v1/responses?session={session}")).send().await.good();
+            (found["responses"][0]["text"] == text).then_some(())
+        })
+        .await;
+    };
+    harness.event(&session, |event| event["set"]["system.locale"] == "en").await;
+    await_response(&session, "Sorry").await;
+    phone.text(GERMAN).await;
+    await_response(&session, "Entschuldigung").await;
+
+    let link = harness.event(&session, |event| event["type"] == "identified").await;
+    let contact = format!("/v1/contacts/{}", link["contact_id"].as_str().expect("an id"));
+    let version = harness.staff("GET", &contact).send().await.tag;
+    let edit = json!({"id": "e1", "set": {"language": "fr"}});
+    harness.staff("PATCH", &contact).header("if-match", &version).json(&edit).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
+    phone.text(GERMAN).await;
+    let next = until("the next conversation", || async {
+        harness.sessions(&phone).await.into_iter().find(|other| *other != session)
+    })
+    .await;
+    harness.event(&next, |event| event["set"]["system.language"] == "de").await;
+    await_response(&next, "Pardon").await;
+}
+
+#[tokio::test]
+async fn each_brand_has_its_own_sender_and_signature() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let url = |scheme: &str| format!("{scheme} = '{scheme}://127.0.0.1:{}?tls=none'", smtp.port);
+    let mut tables = format!("{}[mail]\n{}\nfrom = 'help@nordhaus.test'\n", center(), url("smtp"));
+    for brand in ["nordhaus", "lumo"] {
+        tables += &format!(
+            "[service.{brand}]\ntitle = '{brand}'\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\n\
+             timers = {{ absent_after = '1s', leave_after = '2s' }}\n\
+             [channel.{brand}]\nkind = 'email'\nservice = '{brand}'\nfrom = 'help@{brand}.test'\n{}\n{}\n\
+             imap_password = 'secret'\nsince = '2020-01-01'\nsignature = 'Team {brand}'\n",
+            url("imap"),
+            url("smtp")
+        );
+    }
+    let node = Plan::new().center(&tables).start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let sign = async |body| ann.request("PUT", "/v1/agents/me/signature").json(&body).send().await;
+    let signature = async |channel: &str| {
+        ann.request("GET", &format!("/v1/channels/{channel}/email")).send().await.good()["signature"].take()
+    };
+    assert_eq!(sign(json!({"signature": "Ann of Nordhaus"})).await.status, 204);
+    assert_eq!(sign(json!({"signature": "Ann, Nordhaus", "channel": "nordhaus"})).await.status, 204);
+    assert_eq!([signature("nordhaus").await, signature("lumo").await], ["Ann, Nordhaus", "Team lumo"]);
+    assert_eq!(sign(json!({"signature": null, "channel": "nordhaus"})).await.status, 204);
+    assert_eq!(signature("nordhaus").await, "Team nordhaus");
+    assert_eq!(sign(json!({"signature": "", "channel": "other"})).await.json()["field"], "channel");
+
+    let body = json!({"service": "lumo", "text": GERMAN, "contact": {"email": "cleo@example.com"}});
+    let session = Customer::create_with(&node, &body).await.session;
+    super::push::wait_for(&node, &session, "away", 1).await;
+    let reply = ann.request("POST", &format!("/v1/sessions/{session}/messages"));
+    reply.json(&json!({"text": "Morgen"})).send().await.good();
+    let raw = smtp.first_message().await;
+    let email = Email::parse(&raw);
+    assert!(email.header("From").contains("help@lumo.test") && !raw.contains("nordhaus"), "{raw}");
+    assert!(email.header("Subject").starts_with("Ihre"), "{raw}");
+}
