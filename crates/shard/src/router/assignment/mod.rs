@@ -70,6 +70,7 @@ impl AssignmentJob {
         let memory =
             Arc::new(Mutex::new(Memory { shift: Shift::new(runtime.now()), units: BTreeMap::new() }));
         while is_on(&self.services.centers.current()) {
+            self.services.overload.yield_to_chats().await;
             if let Err(error) = self.pass(&memory).await {
                 tracing::debug!(%error, "cannot read the open conversations for assignment; retrying");
             }
