@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import { tmpdir } from "node:os";
 import { json } from "node:stream/consumers";
@@ -88,12 +88,24 @@ async function otherDevice(edge) {
   await until("her chat is found", 30_000, async () => (await post("/current", sign("alice"))) === 201);
   const others = [sign("bob"), sign("alice", "another key"), sign("alice", IDENTITY_KEY, -3600)];
   assert.deepEqual(await Promise.all(others.map((identity) => post("/current", identity))), [204, 401, 401]);
+  assert.deepEqual([await post("/earlier", sign("alice")), await post("/earlier", others[1])], [200, 401]);
   console.log("another device through an edge: ok");
 }
 
-await Cluster.run(`${SHOP}identity_key = "${IDENTITY_KEY}"\nresume_by_identity = true\nfiles = { largest = "2MiB" }\n[gms]\n`, async (cluster) => {
+async function articles(cluster, edge) {
+  writeFileSync(`${cluster.folder}/returns.md`, "Within 30 days.");
+  await cluster.command(["knowledge", "import", "returns.md"]);
+  const get = async (rest) => (await fetch(`${edge}/v1/services/help${rest}`)).json();
+  assert.equal((await get("")).articles, true);
+  await until("the article is found", 30_000, async () => (await get("/articles?q=30+days")).articles[0]?.id === "returns");
+  console.log("articles through an edge: ok");
+}
+
+await Cluster.run(`${SHOP}identity_key = "${IDENTITY_KEY}"\nresume_by_identity = true\nfiles = { largest = "2MiB" }\n[gms]\n
+[service.help]\nunit = "shop"\nqueue = "desk"\nanswer_bot = true\n`, async (cluster) => {
   const edge = await cluster.edge(SECRET);
   await otherDevice(edge.public);
+  await articles(cluster, edge.public);
   await genesys(edge.public);
   await native(cluster, edge.public);
   console.log("files through an edge: ok");

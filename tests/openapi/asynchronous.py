@@ -47,7 +47,7 @@ def tour(documents):
 
 
 def other_device(public):
-    """Asks for the current session of a customer who has none."""
+    """Asks for the current session of a customer who has none, and then lists her first chat."""
 
     def encode(data):
         return base64.urlsafe_b64encode(data).rstrip(b"=")
@@ -56,6 +56,8 @@ def other_device(public):
     signature = hmac.digest(b"the tour signs its identities with this key", signed, "sha256")
     body = {"service": "messages", "identity": (signed + b"." + encode(signature)).decode()}
     public.request("POST /v1/sessions/current", status=204, json=body)
+    public.request("POST /v1/sessions", status=201, json={**body, "text": "Hello"})
+    until("her chat", lambda: public.request("POST /v1/sessions/earlier", json=body).json()["chats"])
 
 
 def follow_up(public, staff):

@@ -50,6 +50,7 @@ def articles_and_assist(documents):
         for path in ("articles", "articles/returns", "versions", "export"):
             staff.request(f"GET /v1/knowledge/{path}", KEY)
         ops.request("GET /v1/admin/knowledge/export", KEY)
+        assert public.request("GET /v1/services/answers/articles?q=returns").json()["articles"]
 
         first = {"service": "answers", "text": "returns"}
         created = public.request("POST /v1/sessions", status=201, json=first).json()

@@ -53,11 +53,12 @@ pub fn public(state: Arc<ApiState>) -> Router {
     around(routes, Surface::Public, state).layer(cross_origin)
 }
 
-/// The routes that a node serves to edges: the public file routes, which require a customer token, and the
-/// providers' webhooks and the current session, which require signatures.
+/// The routes that a node serves to edges: the public file routes, which require a customer token, the
+/// providers' webhooks and a customer's sessions, which require signatures, and the public articles.
 pub fn files_of_edges(state: Arc<ApiState>) -> Router {
-    let routes = Router::from(customer::files::routes().merge(customer::current::routes()))
-        .merge(providers::webhook_routes());
+    let routes =
+        customer::files::routes().merge(customer::current::routes()).merge(customer::articles::routes());
+    let routes = Router::from(routes).merge(providers::webhook_routes());
     around(routes.fallback(gms::serve_files), Surface::Public, state)
 }
 

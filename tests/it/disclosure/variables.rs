@@ -78,6 +78,7 @@ impl Run {
             }
             "id" => format!("id-{step}"),
             "headers" | "headers.unverified" => self.headers(name != "headers", draft),
+            "identity" => identity(draft.conversation.unwrap_or(self.model.conversations.len())),
             "markup" => MARKUP.to_owned(),
             "review_id" => self.review_id(draft)?,
             "redacted_text" => self.last_redacted.clone()?.replace('\n', " "),
@@ -281,6 +282,13 @@ impl Run {
             word
         }
     }
+}
+
+/// The signed identity of one conversation's customer.
+fn identity(conversation: usize) -> String {
+    let claims = json!({"sub": format!("customer-{conversation}"), "exp": 9_999_999_999_u64});
+    let key = jsonwebtoken::EncodingKey::from_secret(b"the shop signs its identities with this key");
+    jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key.expect("a key")).expect("a token")
 }
 
 /// A token with the shape of a real one. The node recognizes tokens by their shape.

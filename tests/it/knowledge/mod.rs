@@ -6,6 +6,7 @@ mod assist;
 mod audience;
 mod bot;
 mod embeddings;
+mod public;
 
 use axum::response::Response;
 use base64::Engine as _;

@@ -1,6 +1,6 @@
 //! Limits the rate at which anonymous clients can create sessions, so that one visitor cannot fill the store
 //! and the queues. There is one limit per address and one per node. Customers with a verified identity are
-//! exempt.
+//! exempt. The lookups of the widget's home have their own limit, so that they cannot prevent a chat.
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -12,6 +12,9 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::ATTEMPT_KEYS;
 
 use crate::http::address::network;
+
+/// Article searches and lists of earlier chats per minute, for one address.
+const LOOKUPS_PER_MINUTE: NonZeroU32 = NonZeroU32::new(120).expect("it is not zero");
 
 /// Session creations per minute; 0 means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,6 +30,7 @@ pub struct Bounds {
 pub struct Creations {
     addresses: Option<DefaultKeyedRateLimiter<IpAddr>>,
     all: Option<DefaultDirectRateLimiter>,
+    lookups: DefaultKeyedRateLimiter<IpAddr>,
 }
 
 impl std::fmt::Debug for Creations {
@@ -43,24 +47,38 @@ impl Creations {
         Self {
             addresses: quota(bounds.per_address).map(RateLimiter::keyed),
             all: quota(bounds.per_node).map(RateLimiter::direct),
+            lookups: RateLimiter::keyed(Quota::per_minute(LOOKUPS_PER_MINUTE)),
         }
     }
 
     /// Counts one creation, or returns an error that states how long the client must wait.
     pub fn count(&self, address: Option<IpAddr>) -> Result<(), Problem> {
         let now = DefaultClock::default().now();
-        let counted = address.map(network).filter(|address| !address.is_loopback());
-        if let (Some(addresses), Some(network)) = (&self.addresses, counted) {
-            if addresses.len() > ATTEMPT_KEYS {
-                addresses.retain_recent();
-            }
-            addresses.check_key(&network).map_err(|denied| reject(denied.wait_time_from(now)))?;
+        if let Some(addresses) = &self.addresses {
+            count_address(addresses, address).map_err(reject)?;
         }
         match &self.all {
             Some(all) => all.check().map_err(|denied| reject(denied.wait_time_from(now))),
             None => Ok(()),
         }
     }
+
+    /// Counts one article search or list of earlier chats.
+    pub fn count_lookup(&self, address: Option<IpAddr>) -> Result<(), Problem> {
+        count_address(&self.lookups, address).map_err(|wait| {
+            crate::http::meter::shed("lookups");
+            Problem::retry_after(Code::TooFast, wait.as_millis() as u64)
+        })
+    }
+}
+
+/// The error is the time until the next request is allowed.
+fn count_address(limiter: &DefaultKeyedRateLimiter<IpAddr>, address: Option<IpAddr>) -> Result<(), Duration> {
+    let Some(network) = address.map(network).filter(|address| !address.is_loopback()) else { return Ok(()) };
+    if limiter.len() > ATTEMPT_KEYS {
+        limiter.retain_recent();
+    }
+    limiter.check_key(&network).map_err(|denied| denied.wait_time_from(DefaultClock::default().now()))
 }
 
 fn reject(wait: Duration) -> Problem {

@@ -55,12 +55,14 @@ pub struct PublicService {
     pub resume_by_identity: bool,
     /// Whether agents see what a customer is typing.
     pub typing_preview: bool,
+    /// Whether customers may search its public articles.
+    pub answer_bot: bool,
 }
 
 /// The default greeting has the key 6, and its translations 16.
 impl Row<Peer> for PublicService {
     const KEYS: Keys =
-        Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 121, 140, 220]);
+        Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 121, 122, 140, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -83,6 +85,7 @@ impl Row<Peer> for PublicService {
         row.put(114, &self.track_page);
         row.put(119, &self.resume_by_identity);
         row.put(121, &self.typing_preview);
+        row.put(122, &self.answer_bot);
         row.put(140, &self.inbox);
         row.put(220, &self.reopen_within);
     }
@@ -108,6 +111,7 @@ impl Row<Peer> for PublicService {
             track_page: row.get(114)?,
             resume_by_identity: row.get(119)?,
             typing_preview: row.get(121)?,
+            answer_bot: row.get(122)?,
         })
     }
 }

@@ -17,6 +17,7 @@ use crate::support::{Agent, Customer};
 const KEY: &str = "the bank signs its identities with this key";
 const FUTURE: u64 = 9_999_999_999;
 const CURRENT: &str = "/v1/sessions/current";
+const EARLIER: &str = "/v1/sessions/earlier";
 
 fn center() -> String {
     let service = |(name, more): (&str, &str)| {
@@ -108,6 +109,61 @@ async fn a_closed_chat_opens_only_for_a_reply_that_its_customer_has_not_seen() {
     }
 }
 
+async fn earlier(node: &Node, service: &str, subject: &str) -> Vec<Value> {
+    let request = http_request("POST", &format!("{}{EARLIER}", node.public()));
+    let list = request.json(&signed(service, subject, KEY, FUTURE)).send().await.good();
+    list["chats"].as_array().expect("a list").clone()
+}
+
+#[tokio::test]
+async fn an_identity_lists_and_opens_only_its_own_earlier_chats() {
+    let node = Plan::new().center(&center()).start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    let staff = async |method: &str, path: String, body: Value| {
+        sue.request(method, &path).json(&body).send().await.good()
+    };
+    let open = async |subject: &str, session: &str| {
+        let mut body = signed("bank", subject, KEY, FUTURE);
+        body["session"] = session.into();
+        http_request("POST", &format!("{}{CURRENT}", node.public())).json(&body).send().await
+    };
+    Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
+    let closed = chat(&node, "alice").await;
+    closed.send("m1", "My card\nis lost").await.good();
+    closed.request("POST", "/close").json(&json!({})).send().await.good();
+    let removed = chat(&node, "alice").await;
+    staff("POST", format!("/v1/sessions/{}/join", removed.session), json!({"as": "supervisor"})).await;
+    staff("POST", format!("/v1/sessions/{}/parties/1/remove", removed.session), json!({})).await;
+    sue.request("POST", &format!("/v1/sessions/{}/close", removed.session)).json(&json!({})).send().await;
+    let (newest, bob) = (chat(&node, "alice").await, chat(&node, "bob").await);
+    let contact = async |of: &Customer| {
+        sue.request("GET", &format!("/v1/records/{}", of.session)).send().await.good()["contact_id"].clone()
+    };
+    let merge = format!("/v1/contacts/{}/merge", contact(&newest).await.as_str().expect("a contact"));
+    staff("POST", merge, json!({"id": "m", "from": contact(&bob).await})).await;
+
+    let chats = earlier(&node, "bank", "alice").await;
+    let rows: Vec<_> = chats.iter().map(|it| json!([it["session"], it["open"], it["preview"]])).collect();
+    assert_eq!(
+        rows,
+        [json!([newest.session, true, null]), json!([closed.session, false, "My card is lost"])]
+    );
+    for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "carol")] {
+        assert!(earlier(&node, service, subject).await.is_empty(), "{service} {subject}");
+    }
+    let entered = open("alice", &closed.session).await.good();
+    let reader = Customer::known(&node, &closed.session, 1, entered["token"].as_str().expect("a token"));
+    assert!(reader.events().await.iter().any(|event| event["text"] == "My card\nis lost"));
+    for (subject, session) in [("alice", &bob), ("bob", &closed), ("alice", &removed)] {
+        assert_eq!(open(subject, &session.session).await.status, 204, "{subject}");
+    }
+    assert_eq!(open("alice", "the last one").await.json()["field"], "session");
+
+    staff("PUT", format!("/v1/sessions/{}/block", newest.session), json!({})).await;
+    assert!(earlier(&node, "bank", "alice").await.is_empty());
+    assert_eq!(open("alice", &closed.session).await.status, 204);
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_verifies_the_identity_behind_an_edge() {
     let inner = InProcess::start().await;
@@ -132,5 +188,7 @@ async fn a_node_verifies_the_identity_behind_an_edge() {
         assert_eq!(status(at, CURRENT, signed("bank", "bob", KEY, FUTURE)).await, 204);
         assert_eq!(status(at, CURRENT, signed("bank", "alice", "another site's key", FUTURE)).await, 401);
         assert_eq!(status(at, CURRENT, signed("bank", "alice", KEY, 1)).await, 401);
+        assert_eq!(status(at, EARLIER, alice()).await, 200);
+        assert_eq!(status(at, EARLIER, signed("bank", "alice", "another site's key", FUTURE)).await, 401);
     }
 }

@@ -1,6 +1,7 @@
 //! The public API, with which customers use their own session: one module per resource. The staff API shares
 //! some of their functions.
 
+pub(crate) mod articles;
 pub(crate) mod current;
 mod events;
 pub mod files;
@@ -16,6 +17,7 @@ use crate::resource::Routes;
 /// The routes of the public API.
 pub fn routes() -> Routes {
     services::routes()
+        .merge(articles::routes())
         .merge(sessions::routes())
         .merge(current::routes())
         .merge(events::routes())

@@ -67,6 +67,9 @@ struct ServiceJson<'a> {
     /// Present if agents see the `preview` of a typing indicator. A client that sends one should say so.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     typing_preview: bool,
+    /// Present if customers can search the service's articles.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    articles: bool,
     /// Present if Web Push is available: the `applicationServerKey` to subscribe with, in base64url.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -152,6 +155,7 @@ async fn show(
         reply_by_email: leave_message && center.can_email(name),
         resume_by_identity: center.resumes_by_identity(service),
         typing_preview: service.typing_preview,
+        articles: service.answer_bot,
         vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())

@@ -44,7 +44,8 @@ pub(crate) struct ExcerptState {
 }
 
 /// The start of a text, on one line and without quote marks.
-fn shortened(text: &str) -> Option<String> {
+#[must_use]
+pub fn shortened(text: &str) -> Option<String> {
     let words = text.lines().flat_map(|line| line.split_whitespace().skip_while(|word| *word == ">"));
     let words = words.flat_map(|word| [' '].into_iter().chain(word.chars()));
     Some(words.skip(1).take(EXCERPT_CHARS).collect::<String>()).filter(|line| !line.is_empty())

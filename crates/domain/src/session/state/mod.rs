@@ -17,7 +17,7 @@ pub(crate) mod pull;
 mod routing;
 pub(crate) mod tags;
 
-pub use excerpt::{Excerpt, Preview};
+pub use excerpt::{Excerpt, Preview, shortened};
 pub(crate) use flow::{BotState, CustomStep, FlowState};
 pub use head::{Head, RecordState};
 pub(crate) use routing::{Entry, Offer, QueueEntry, RoutingState, Work};

@@ -312,6 +312,7 @@ fn center(public: &PublicCenter) -> Center {
             gms: known.gms.clone(),
             track_page: known.track_page,
             typing_preview: known.typing_preview,
+            answer_bot: known.answer_bot,
             identity_claims: known.identity_claims.then_some(true),
             features: FeatureKeys {
                 leave_message: Some(known.leave_message),

@@ -1,0 +1,56 @@
+//! The article search of the widget's home.
+
+use futures_util::future::join_all;
+use serde_json::{Value, json};
+
+use super::{configuration, put, start};
+use crate::support::Node;
+use crate::support::http::{Answer, http_request};
+use crate::support::node::Plan;
+
+async fn search(node: &Node, service: &str, query: &str) -> Answer {
+    http_request("GET", &format!("{}/v1/services/{service}/articles?{query}", node.public())).send().await
+}
+
+async fn found(node: &Node, service: &str, query: &str) -> Vec<Value> {
+    let articles = search(node, service, query).await.good()["articles"].clone();
+    articles.as_array().expect("a list").iter().map(|article| article["id"].clone()).collect()
+}
+
+#[tokio::test]
+async fn customers_find_only_the_public_articles_of_their_service() {
+    let node = start("[service.outlet]\nunit = 'demo'\nqueue = 'support'\nanswer_bot = true").await;
+    put(&node, "outlet", json!({"title": "Outlet returns", "text": "No return.", "services": ["outlet"]}))
+        .await;
+    put(&node, "german", json!({"title": "Return", "text": "Kostenlos.", "language": "de"})).await;
+    assert_eq!(found(&node, "help", "q=return+an+item&language=en-GB").await, ["returns"]);
+    assert!(found(&node, "outlet", "q=return").await.contains(&json!("outlet")));
+    assert!(found(&node, "help", "q=return&language=de").await.contains(&json!("german")));
+    assert!(found(&node, "help", "q=SECRET").await.is_empty());
+    assert!(found(&node, "support", "q=return").await.is_empty(), "it has no answer bot");
+
+    for number in 0..6 {
+        put(&node, &format!("gift-{number}"), json!({"title": "Gift cards", "text": "Valid for years."}))
+            .await;
+    }
+    assert_eq!(found(&node, "help", "q=gift").await.len(), 5);
+    assert_eq!(search(&node, "help", &format!("q={}", "%C3%BC".repeat(200))).await.status, 200);
+    for query in [String::new(), format!("q={}", "a".repeat(201))] {
+        assert_eq!(search(&node, "help", &query).await.json()["field"], "q");
+    }
+    assert_eq!(search(&node, "unknown", "q=return").await.status, 404);
+}
+
+#[tokio::test]
+async fn an_address_that_searches_too_often_can_still_start_a_chat() {
+    let plan = Plan::new().center(&configuration("")).set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1");
+    let node = plan.start().await;
+    let from = |address: &str, method: &str, path: &str| {
+        http_request(method, &format!("{}/v1/{path}", node.public())).header("x-forwarded-for", address)
+    };
+    let search = |address| from(address, "GET", "services/help/articles?q=return").send();
+    let flood = join_all((0..200).map(|_| search("192.0.2.1"))).await;
+    assert!(flood.iter().any(|response| response.json()["code"] == "too_fast"));
+    search("192.0.2.2").await.good();
+    from("192.0.2.1", "POST", "sessions").json(&json!({"service": "help"})).send().await.good();
+}
