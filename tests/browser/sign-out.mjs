@@ -69,15 +69,17 @@ class Tab {
   async start(text) {
     await this.chat.getByLabel("Your question").fill(text);
     const created = this.page.waitForRequest("**/v1/sessions");
-    await this.chat.getByLabel("Your name").fill(text);
-    await this.chat.getByLabel("Your name").press("Enter");
+    // A signed-in customer is not asked for their name.
+    for (const name of await this.chat.getByLabel("Your name").all()) await name.fill(text);
+    await this.chat.locator("#welcome [type=submit]").press("Enter");
     await this.sees(text);
     return (await created).postDataJSON();
   }
 
   async isEmpty(name) {
     await expect(this.chat.getByLabel("Your question")).toBeVisible();
-    await expect(this.chat.getByLabel("Your name")).toHaveValue(name);
+    if (name) await expect(this.chat.getByLabel("Your name")).toHaveCount(0);
+    else await expect(this.chat.getByLabel("Your name")).toHaveValue("");
     await expect(this.page.locator("iframe")).toHaveCSS("opacity", "1");
     await expect.poll(() => this.inFrame(storage)).not.toMatch(/secret|token/);
   }

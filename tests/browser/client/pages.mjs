@@ -103,7 +103,7 @@ test("an app starts a verified chat, and its device is notified", async ({ start
   };
   await open();
   await page.getByLabel("Your question").fill("Where is my card?");
-  const [registered] = await Promise.all([pushRequest("PUT"), page.getByLabel("Your name").press("Enter")]);
+  const [registered] = await Promise.all([pushRequest("PUT"), page.locator("#welcome [type=submit]").press("Enter")]);
   const session = /\/v1\/sessions\/[^/]+/.exec(registered.url())[0];
   const say = (text) => cluster.ask("staff", `${session}/messages`, { body: { text } });
   assert.equal((await cluster.ask("staff", `${session}/transcript`)).events[0].identity, "alice");
@@ -149,13 +149,13 @@ test("an app replaces an expired identity, and saves the transcript", async ({ s
   await isAsked(1);
 
   await page.getByLabel("Your question").fill("Where is my card?");
-  await page.getByLabel("Your name").press("Enter");
+  await page.locator("#welcome [type=submit]").press("Enter");
   await isAsked(2);
   await identify(-7200);
   await expect(page.getByText("Please sign in")).toBeVisible();
   await isAsked(2);
 
-  await page.getByLabel("Your name").press("Enter");
+  await page.locator("#welcome [type=submit]").press("Enter");
   await isAsked(3);
   await identify(3600);
   await expect(page.locator("#log")).toContainText("Where is my card?");

@@ -139,9 +139,10 @@ export class Client {
   /**
    * The stored conversation. If there is none or it has ended, a signed-in customer gets the one that is open on
    * another device. `preferStored` skips the request that checks for the end. Without an identity, only
-   * `anyOwner` returns a signed-in customer's conversation, which the caller must then not display.
+   * `anyOwner` returns a signed-in customer's conversation, which the caller must then not display. With nothing
+   * stored, `session` selects one of the customer's earlier chats.
    */
-  async resume({ preferStored = false, anyOwner = false } = {}): Promise<Conversation | null> {
+  async resume({ preferStored = false, anyOwner = false, session = "" } = {}): Promise<Conversation | null> {
     let identity = await this.identify();
     const { service } = this.options;
     const [visit, subject] = [this.stored, hashOf(identity)];
@@ -154,7 +155,9 @@ export class Client {
     if (identity && (!visit || Date.parse(visit.expires_at) < Date.now())) {
       const found = await this.retry(async (isRetry) => {
         if (isRetry) identity = (await this.refresh(subject)) ?? identity;
-        return this.call("POST /v1/sessions/current", { body: { service, identity: identity ?? "" } });
+        return this.call("POST /v1/sessions/current", {
+          body: { service, identity: identity ?? "", ...(session && { session }) },
+        });
       });
       if (this.stored?.key !== visit?.key) return this.resume();
       if (found) return this.open({ key: this.network.uid(), ...visit, subject }, found);

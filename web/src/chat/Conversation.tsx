@@ -93,6 +93,9 @@ function Notices({ chat }: { chat: Chat }) {
       <p class="notice" role="status" hidden={chat.line.value !== "reconnecting"}>
         {t("line.reconnecting")}
       </p>
+      <p class="notice" role="status" hidden={chat.line.value !== "busy"}>
+        {t("line.busy")}
+      </p>
       {chat.push.hasFailed.value && (
         <p id="notify-failed" class="notice" role="alert">
           {t("notify.failed")}

@@ -65,6 +65,12 @@ export function check(fields: readonly Asked[], values: Record<string, string>):
   return troubles;
 }
 
+/** A signed-in customer is not asked for what the site has passed. `newVisit` sends those values. */
+function isKnown(field: Asked): boolean {
+  const given = known.value as Record<string, string>;
+  return !!given["token"] && CONTACT.includes(field.name) && !check([{ ...field, required: true }], given)[field.name];
+}
+
 interface FormProps {
   chat: Chat;
   service: ServiceShown | null;
@@ -73,7 +79,7 @@ interface FormProps {
 
 export function Form({ chat, service, hidden }: FormProps) {
   const troubles = useSignal<Troubles>({});
-  const fields = fieldsOf(service);
+  const fields = fieldsOf(service).filter((field) => !isKnown(field));
   const isBusy = chat.view.value === "starting";
 
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
@@ -102,7 +108,7 @@ export function Form({ chat, service, hidden }: FormProps) {
   };
 
   return (
-    <form id="welcome" class="form" hidden={hidden} onSubmit={submit} noValidate>
+    <form id="welcome" class="form" hidden={hidden} onInput={() => (chat.wantsForm.value = true)} onSubmit={submit} noValidate>
       <Field
         label={t("form.question")}
         id="first"

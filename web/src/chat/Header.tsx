@@ -2,7 +2,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, MoreIcon } from "../ui/index.tsx";
+import {
+  Avatar,
+  BellIcon,
+  BubbleIcon,
+  Button,
+  CheckIcon,
+  CloseIcon,
+  DownIcon,
+  DownloadIcon,
+  MoreIcon,
+  RightIcon,
+} from "../ui/index.tsx";
 import { isHosted } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
@@ -11,11 +22,20 @@ import { browserPush } from "./notify/push.ts";
 import { hasSound } from "./notify/sound.ts";
 import { tellSite } from "./site/host.ts";
 
-export function Header({ chat, title, logo }: { chat: Chat; title: string; logo?: string | null }) {
+interface HeaderProps {
+  chat: Chat;
+  title: string;
+  logo?: string | null;
+  /** Returns to the home. */
+  onBack: (() => void) | undefined;
+}
+
+export function Header({ chat, title, logo, onBack }: HeaderProps) {
   const partner = chat.partner.value;
   const state = chat.line.value;
   return (
     <header>
+      {onBack && <Button bare id="back" iconLabel={t("home.back")} icon={RightIcon} onClick={onBack} />}
       {partner ? <Avatar name={partner.nick ?? ""} highlighted /> : logo && <img class="logo" src={logo} alt="" />}
       <div class="grow">
         <h1 id="title" class="cut" dir="auto">
@@ -24,7 +44,7 @@ export function Header({ chat, title, logo }: { chat: Chat; title: string; logo?
         <p id="line" class="cut" role="status" data-state={state}>
           {state === "connected" && partner && !partner.isAway
             ? `${title}, ${t("line.here")}`
-            : state && state !== "reconnecting"
+            : state && state !== "reconnecting" && state !== "busy"
               ? t(`line.${state}`)
               : ""}
         </p>

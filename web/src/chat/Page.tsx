@@ -1,7 +1,7 @@
-/** The customer's page: a greeting with the form, then the conversation. */
+/** The customer's page: a greeting with the home or the form, then the conversation. */
 
 import { type Signal, signal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { ServiceShown } from "../api/index.ts";
 import { messageText, withoutMarkup } from "../conversation/view.ts";
 import { day, daysBetween, time } from "../i18n/index.ts";
@@ -12,10 +12,11 @@ import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
 import { Form } from "./Form.tsx";
 import { Header } from "./Header.tsx";
+import { home } from "./homeLoader.ts";
 import { t } from "./i18n.ts";
 import { takesMessage } from "./service.ts";
 import { discardStoredChat, lockedFor } from "./site/customer.ts";
-import { isShown, tellSite } from "./site/host.ts";
+import { isShown, known, tellSite } from "./site/host.ts";
 import { replyTime } from "./waiting.ts";
 
 export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<ServiceShown | null> }) {
@@ -30,6 +31,18 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
     document.documentElement.classList.toggle("peeks", !!peek);
     tellSite("peek", { on: !!peek });
   }, [!!peek]);
+  const loaded = home.value;
+  useEffect(() => (service?.resume_by_identity ? loaded?.followEarlier(chat) : undefined), [loaded]);
+  const Home = loaded?.hasContent(service) ? loaded.Home : undefined;
+  const isHome = !!Home && chat.view.value === "form" && !chat.wantsForm.value;
+  useFocusAcrossHome(isHome);
+  const canGoBack = chat.ended.value
+    ? !!Home || !!(service?.resume_by_identity && known.value.token)
+    : !!Home && !isHome && chat.view.value === "form";
+  const back = () => {
+    if (chat.ended.value) chat.again();
+    chat.wantsForm.value = false;
+  };
   if (lockedFor.value) return <Locked chat={chat} />;
   if (peek) {
     const name = chat.model.value?.party(preview.by)?.nick ?? "";
@@ -42,13 +55,25 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
         if (key.key === "Escape") tellSite("close");
       }}
     >
-      <Header chat={chat} title={title} logo={service?.appearance?.logo} />
+      <Header chat={chat} title={title} logo={service?.appearance?.logo} onBack={canGoBack ? back : undefined} />
       {isForm && <Greeting service={service} />}
+      {Home && <Home key={`home ${chat.model.value?.session}`} chat={chat} hasSearch={!!service?.articles} hidden={!isHome} />}
       {/* A new element also drops autofilled values. */}
-      <Form key={chat.model.value?.session} chat={chat} service={service} hidden={!isForm} />
+      <Form key={chat.model.value?.session} chat={chat} service={service} hidden={!isForm || isHome} />
       <Conversation chat={chat} title={title} hasPreview={!!service?.typing_preview} />
     </main>
   );
+}
+
+/** Entering or leaving the home hides the element that has the focus, so the focus moves to the new view. */
+function useFocusAcrossHome(isHome: boolean): void {
+  const wasHome = useRef(isHome);
+  useLayoutEffect(() => {
+    // On a touch screen, the keyboard would cover the home.
+    const moves = wasHome.current !== isHome && document.hasFocus() && (!isHome || matchMedia("(pointer: fine)").matches);
+    if (moves) document.querySelector<HTMLElement>(isHome ? "#search, #write" : "#first")?.focus();
+    wasHome.current = isHome;
+  }, [isHome]);
 }
 
 /** Most sites pass a token within seconds, and their customers need no explanation. It changes only the notice. */

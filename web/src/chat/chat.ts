@@ -27,7 +27,7 @@ export class Chat {
   readonly conversation = computed(() => this.model.value?.conversation);
   readonly state = computed(() => this.model.value?.state.value);
   /** The state of a request that starts or reopens a conversation. */
-  private readonly request = signal<"" | "connecting" | "reconnecting">("");
+  private readonly request = signal<"" | "connecting" | "reconnecting" | "busy">("");
   readonly line = computed(() => this.request.value || (this.state.value?.connection ?? ""));
   readonly ended = computed(() => this.state.value?.ended ?? "");
   /** The flow step that waits for the customer's answer, or "". */
@@ -42,6 +42,8 @@ export class Chat {
   readonly idle = new Idle();
   readonly push: Push;
   readonly question = draft(store, `question.${draftScope}`);
+  /** Whether the customer has left the home for the form. */
+  readonly wantsForm = signal(!!this.question.value);
   readonly text = draft(store, `draft.${draftScope}`);
   readonly comment = draft(store, `draft.${draftScope}/comment`);
   readonly partner = computed(() => (this.model.value ? partnerOf(this.model.value) : null));
@@ -130,6 +132,12 @@ export class Chat {
     void this.enter(newVisit(fields, this.isInvited));
   }
 
+  /** Opens one of a signed-in customer's earlier chats, and returns whether that succeeded. */
+  async openEarlier(session: string): Promise<boolean> {
+    await this.enter(undefined, true, session);
+    return this.view.value === "talk";
+  }
+
   say(text: string): void {
     const conversation = this.conversation.value;
     this.unread.first.value = undefined;
@@ -150,6 +158,7 @@ export class Chat {
     this.text.value = "";
     this.comment.value = "";
     this.question.value = kept.join("\n\n");
+    this.wantsForm.value = true;
     this.elsewhere();
   }
 
@@ -157,6 +166,7 @@ export class Chat {
   reset(): void {
     this.leave();
     this.push.reset();
+    this.wantsForm.value = false;
     this.trouble.value = "";
     this.elsewhere();
   }
@@ -178,7 +188,7 @@ export class Chat {
   }
 
   /** Starts a conversation, or without fields resumes one. The form stays usable during the lookup. */
-  private async enter(fields?: Start, mayRenew = true): Promise<void> {
+  private async enter(fields?: Start, mayRenew = true, session = ""): Promise<void> {
     const stored = storedVisit(this.name);
     const creating = fields ?? (stored?.session ? null : stored);
     this.client?.stop();
@@ -186,17 +196,18 @@ export class Chat {
       name: this.name,
       identity: known.peek().token && !this.isInvited ? () => known.peek().token : undefined,
       isBackground: () => !isVisible(),
-      onRetry: () => (this.request.value &&= "reconnecting"),
+      onRetry: ({ code }) => (this.request.value &&= code === "busy" ? "busy" : "reconnecting"),
     });
     this.client = own;
     if (creating) {
       this.view.value = "starting";
+      this.wantsForm.value = true;
       this.trouble.value = "";
       this.request.value = "connecting";
     }
     try {
       // A locked chat connects too, so that it keeps its queue position and counts replies.
-      const conversation = await (fields ? own.start(fields) : own.resume({ preferStored: true, anyOwner: true }));
+      const conversation = await (fields ? own.start(fields) : own.resume({ preferStored: true, anyOwner: true, session }));
       if (!conversation || this.client !== own) return;
       if (creating) this.pages.created(conversation.session, creating.data?.["customer.page"] ?? "");
       else if (!stored) this.text.value ||= this.question.value;
@@ -208,8 +219,8 @@ export class Chat {
       if (next && next !== conversation && this.client === own) this.open(next);
     } catch (problem) {
       const isRenewed = mayRenew && this.client === own && (await renewIdentity(problem));
+      if (isRenewed && this.client === own && (creating || session)) return this.enter(creating ?? undefined, false, session);
       if (this.client !== own || !creating) return;
-      if (isRenewed) return this.enter(creating, false);
       // Shows the form again with its input, unless the customer has signed out.
       if (creating.resume) this.name = asked.service;
       if (problem instanceof Problem) this.question.value ||= creating.text ?? "";

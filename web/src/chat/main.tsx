@@ -8,6 +8,7 @@ import { accentTokens } from "../ui/color.ts";
 import { PREVIEW_SERVICE } from "../ui/preview.ts";
 import { asked, isHosted, wantedLanguages } from "./asked.ts";
 import { Chat } from "./chat.ts";
+import { loadHome } from "./homeLoader.ts";
 import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
 import { Locked, Page } from "./Page.tsx";
@@ -44,6 +45,7 @@ const show = (found: ServiceShown | null) => {
   service.value = found;
   if (found?.track_page) tellSite("track");
   void loadPush(found);
+  return loadHome(found);
 };
 const described = asked.service === PREVIEW_SERVICE ? followPreview(show) : describe().then(show);
 root.classList.add("early");
@@ -57,7 +59,7 @@ window.addEventListener("hashchange", () => location.reload());
 // keyboard would cover half of the page.
 const toWriting = () => {
   const isFree = document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches;
-  const places = isFree ? [...document.querySelectorAll<HTMLElement>("#text, #first")] : [];
+  const places = isFree ? [...document.querySelectorAll<HTMLElement>("#text, #first, #search")] : [];
   places.find((place) => place.offsetParent)?.focus();
 };
 window.addEventListener("focus", toWriting);

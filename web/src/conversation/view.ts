@@ -9,6 +9,6 @@ export { Uploads } from "./files/Uploads.tsx";
 export type { ConversationView } from "./model.ts";
 export { Pending } from "./Pending.tsx";
 export { TypingIndicator } from "./TypingIndicator.tsx";
-export { withoutMarkup } from "./text/Text.tsx";
+export { loadMarkdown, Text, withoutMarkup } from "./text/Text.tsx";
 export { describeForCustomer } from "./timeline/describe.ts";
 export { Timeline } from "./timeline/Timeline.tsx";

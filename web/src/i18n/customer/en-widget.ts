@@ -1,5 +1,15 @@
 /** English texts that only the customer's page has. Other languages have one catalog for both. */
 export default {
+  "home.search": "Search for an answer",
+  "home.write": "Send us a message",
+  "home.earlier": "Your conversations",
+  "home.chat": "Conversation",
+  "home.open": "Open",
+  "home.articles": "Articles",
+  "home.nothing": "No article found. Try other words, or send us a message.",
+  "home.failed": "Search is not available right now. You can still send us a message.",
+  "home.unopened": "This conversation could not be opened. Please try again.",
+  "home.back": "Back",
   "form.hello": "How can we help?",
   "form.question": "Your question",
   "form.name": "Your name",
@@ -18,6 +28,7 @@ export default {
   "line.connecting": "Connecting…",
   "line.connected": "Connected",
   "talk.previewed": "Our team can see what you type before you send it.",
+  "line.busy": "We are very busy right now. Your message is kept, and we keep trying.",
   "line.reconnecting": "Connection lost. Your messages will be sent when it is restored.",
   "line.ended": "Ended",
   "line.here": "online",
