@@ -7,7 +7,6 @@ mod tidy {
     mod arrows;
     mod bans;
     mod center;
-    mod copies;
     mod dead;
     mod dependencies;
     mod documents;

@@ -14,11 +14,30 @@ from collections import Counter
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-ORDERS = {
+# The bot offers these to every visitor.
+OFFERED = {
     "1001": {"item": "Tea towels", "status": "on its way", "paid": 19},
     "1002": {"item": "Cast iron pan", "status": "delivered", "paid": 89},
     "1003": {"item": "Pepper mill", "status": "delivered", "paid": 35},
 }
+# The customers of the sample inbox and the mailbox, with their orders.
+CUSTOMERS = {
+    "marie.dubois@example.org": {"48150": {"item": "Kettle", "status": "being returned", "paid": 59}},
+    "priya.nair@example.net": {"48177": {"item": "Knife set", "status": "delivered", "paid": 258}},
+    "greta.lindqvist@example.org": {"48190": {"item": "24 espresso cups", "status": "delivered", "paid": 216}},
+    "jonas.keller@example.net": {"48021": {"item": "Enamel casserole", "status": "delivered", "paid": 119}},
+    "oliver.grant@example.com": {"47466": {"item": "B200 blender", "status": "delivered", "paid": 149}},
+    "hannah.weber@example.com": {"48213": {"item": "Cast iron pan, 28 cm", "status": "delivered", "paid": 89}},
+    "lucy.chen@example.org": {"48302": {"item": "Steel wok, 30 cm", "status": "being packed", "paid": 45}},
+    "elena@example.com": {
+        "48311": {"item": "Woks, pans and boards", "status": "being packed", "paid": 1482},
+        "47902": {"item": "60 dinner plates", "status": "delivered", "paid": 540},
+    },
+}
+ORDERS = OFFERED | {number: order for orders in CUSTOMERS.values() for number, order in orders.items()}
+# The generated history draws its order numbers at random.
+PAST_NUMBER = r"HF-\d{7}"
+PAST_ORDER = {"item": "Kitchenware", "status": "delivered", "paid": 240}
 # Its refund succeeds, but the response is an error, so the outcome is unknown.
 UNRELIABLE = "1003"
 # By conversation and order, so that every visitor starts with paid orders.
@@ -28,8 +47,12 @@ refunded = Counter()
 def run_action(call):
     if call["type"] != "action.call":
         return 200, {}
-    number = call["arguments"]["order"]
-    order, key = ORDERS.get(number), (call["session"], number)
+    if call["action"] == "orders":
+        orders = CUSTOMERS.get(call["arguments"]["email"], {})
+        return 200, {"orders": [{"order": number, **order} for number, order in orders.items()]}
+    number = call["arguments"]["order"].strip(" #").upper()
+    order = PAST_ORDER if re.fullmatch(PAST_NUMBER, number) else ORDERS.get(number)
+    key = call["session"], number
     if not order:
         return 404, {"error": "There is no such order."}
     if call["action"] == "order_state":
@@ -42,7 +65,7 @@ def run_action(call):
 
 
 def offer(text, *first):
-    titles = [*first, *(f"Order {number}" for number in ORDERS), "Talk to a person"]
+    titles = [*first, *(f"Order {number}" for number in OFFERED), "Talk to a person"]
     items = [{"id": str(index), "title": title} for index, title in enumerate(titles)]
     return {"acts": [{"say": text, "content": {"type": "quick_replies", "items": items}}]}
 
@@ -67,7 +90,7 @@ def take_turn(turn):
     found = [action["result"] for action in actions if (action["name"], action["outcome"]) == ("order_state", "ok")]
     if "person" in text:
         return {"done": "agent"}
-    if number := re.search(r"\d{4}", text):
+    if number := re.search(rf"{PAST_NUMBER}|\d{{4,}}", text, re.IGNORECASE):
         return {"acts": [{"action": "order_state", "arguments": {"order": number[0]}}]}
     if "refund" in text and found:
         order = json.loads(found[-1])

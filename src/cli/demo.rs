@@ -74,11 +74,9 @@ pub fn greeting(addresses: &Addresses) -> String {
 Holdfast is ready. This is a demo: its passwords are {secrecy}, and no email leaves this machine.
 
   Chat as a customer   {public}/?service=support
-  Chat with a flow     {public}/?service=webshop
-  Ask the answer bot   {public}/?service=answers     try \"How do I return an item?\"
-  Routing by skill     {public}/?service=contracts   enter an email address to be recognized next time
-  Asynchronous chat    {public}/?service=messages    agents can park it
-  Answer as an agent   {staff}/   ann, ben, eva (contracts) or sue (supervisor), password {password}
+  Search the articles  {public}/?service=sales   try \"How do I return an item?\"
+  Write to the inbox   {public}/?service=care
+  Answer as an agent   {staff}/   ann, ben, eva or sue (supervisor), password {password}
   Metrics and probes   {ops}/metrics  {ops}/readyz
   API documentation    {public}/docs  {staff}/docs
 

@@ -1,16 +1,11 @@
-//! The demo's configuration, extended by the services and agents of the sample history.
+//! The demo's configuration, extended by the teams and agents of the sample history.
 
 use holdfast_config::center::{self, Center, Source, level};
 
 use crate::{Plan, SampleError};
 
-/// The demo's configuration: queues and agents, a custom flow, and the contact-center features.
-/// The files are copies from the repository's `config`, because a package holds only its own folder.
-pub const DEMO_CENTER: &str = concat!(
-    include_str!("../config/demo.toml"),
-    include_str!("../config/demo-flow.toml"),
-    include_str!("../config/demo-routing.toml"),
-);
+/// The demo's configuration.
+pub const DEMO_CENTER: &str = include_str!("../demo.toml");
 
 /// The demo's only unit.
 pub(crate) const UNIT: &str = "demo";
@@ -21,6 +16,9 @@ pub(crate) const CAPACITY: u32 = 2;
 
 /// Reports count a reason that the unit does not list as `other`.
 const REASONS: &str = "reasons = [\"break\", \"lunch\", \"meeting\", \"training\", \"end_of_shift\"]\n";
+/// The outcomes of the history's live chats, which reports must know too.
+const DISPOSITIONS: &str = "dispositions = [\"solved\", \"refunded\", \"replaced\", \"ordered\", \"advised\", \
+    \"retained\", \"cancelled\", \"escalated\", \"no_reply\", \"self_service\"]\n";
 const NICKS: [&str; 24] = [
     "Carla", "Deniz", "Farid", "Greta", "Hugo", "Ines", "Jonas", "Kira", "Luca", "Mei", "Noah", "Olga",
     "Pavel", "Rosa", "Sami", "Tess", "Umut", "Vera", "Wim", "Yara", "Zoe", "Aron", "Bea", "Cem",
@@ -30,10 +28,14 @@ const AGENTS_MIN: u64 = 5;
 /// Daily conversations for which one more agent is added.
 const CONVERSATIONS_PER_AGENT: u64 = 55;
 
-/// The configuration's text, and its value as the first version of a store.
+/// The text of the store's first configuration, and the configuration under which its history is generated.
 pub(crate) fn configuration(plan: Plan) -> Result<(String, Center), SampleError> {
-    let unit = format!("[unit.{UNIT}]\n");
-    let mut text = DEMO_CENTER.replacen(&unit, &format!("{unit}{REASONS}"), 1);
+    let mut text = DEMO_CENTER.to_owned();
+    for (table, keys) in
+        [("unit.demo", REASONS), ("service.support", DISPOSITIONS), ("service.sales", DISPOSITIONS)]
+    {
+        text = text.replacen(&format!("[{table}]\n"), &format!("[{table}]\n{keys}"), 1);
+    }
     text.push_str(concat!("\n", include_str!("../center.toml")));
     let password = DEMO_CENTER.lines().find(|line| line.starts_with("password_hash"));
     let password =
@@ -48,9 +50,14 @@ pub(crate) fn configuration(plan: Plan) -> Result<(String, Center), SampleError>
              capacity = {CAPACITY}\nskills = {{ contracts = 3 }}\n{password}\n"
         ));
     }
-    let mut center = center::parse(&[Source { name: "sample", text: &text }]).map_err(|problems| {
+    let past = text.clone() + include_str!("../history.toml");
+    let mut center = center::parse(&[Source { name: "sample", text: &past }]).map_err(|problems| {
         SampleError::Configuration(problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))
     })?;
+    let services = std::mem::take(&mut center.services).into_iter();
+    center.services = services
+        .filter_map(|(name, service)| Some((name.strip_prefix("past-")?.to_owned(), service)))
+        .collect();
     (center.version, center.level) = (1, level::NEWEST);
     Ok((text, center))
 }

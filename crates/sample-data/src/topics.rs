@@ -24,10 +24,10 @@ const fn topic(
     Topic { name, weight, service, queue, disposition, tags, self_service }
 }
 
-const HELP: (&str, &str) = ("help", "support");
-const SHOP: (&str, &str) = ("shop", "sales");
-const BILLING: (&str, &str) = ("billing", "billing");
-const SUBSCRIPTIONS: (&str, &str) = ("subscriptions", "contracts");
+const HELP: (&str, &str) = ("support", "support");
+const SHOP: (&str, &str) = ("sales", "sales");
+const BILLING: (&str, &str) = ("support", "billing");
+const SUBSCRIPTIONS: (&str, &str) = ("support", "contracts");
 
 pub(crate) static TOPICS: [Topic; 10] = [
     topic(("delivery", 22), HELP, "solved", &["delivery"], 0.45),

@@ -1,9 +1,10 @@
-// Holdfast inside other sites, in Chromium, with the demo. A shop has the widget, and
+// Holdfast inside other sites, in Chromium. A shop has the widget, and
 // another desktop frames one conversation.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
+import { readFile } from "node:fs/promises";
 import http from "node:http";
 import { look, PICTURES } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
@@ -11,6 +12,36 @@ import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
 
 const TIMEOUT_MS = 30_000;
+const SERVICE = 'unit = "demo"\nfields = [{ name = "email", label = "Email" }]';
+const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
+const CENTER = `${DEMO}
+[accounts]
+share_sign_in = true
+[queue.contracts]
+unit = "demo"
+[agent.eva]
+nick = "Eva"
+units = ["demo"]
+roles = ["agent"]
+queues = ["contracts"]
+capacity = 6
+${/^password_hash = ".*"/m.exec(DEMO)[0]}
+[service.contracts]
+${SERVICE}
+queue = "contracts"
+track_page = true
+flow = "contracts"
+[[flow.contracts]]
+step = "topic"
+ask = "What would you like to do?"
+choices = ["Change my contract", "Cancel my contract"]
+[[flow.contracts]]
+step = "agent"
+queue = "contracts"
+[service.messages]
+${SERVICE}
+queue = "support"
+async = true`;
 
 let node;
 let origin;
@@ -140,7 +171,7 @@ const TESTS = {
 test("embedded pages", async ({ startNode, person }) => {
   await once(site.listen(0, "127.0.0.1"), "listening");
   origin = `http://127.0.0.1:${site.address().port}`;
-  node = await startNode(null, { HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: origin });
+  node = await startNode(CENTER, { HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: origin });
   const sue = await staff("sue");
   for (const [name, check] of Object.entries(TESTS)) {
     console.log(`embedding: ${name}`);

@@ -229,7 +229,7 @@ test("reports and the wallboard", async ({ startNode, person }) => {
   const node = await startNode(null, {}, ["--sample-data", "--sample-conversations", "500", "--sample-days", "9"]);
   const api = await backfilled(node);
   // Just after midnight, the sample data has nothing for today. This service queues at any hour.
-  await (await Caller.come(node, "Kim", "Is anyone there?", { service: "messaging" })).leave();
+  await (await Caller.come(node, "Kim", "Is anyone there?", { service: "support" })).leave();
   const sue = new ReportsPage(await person(), "Sue");
   await sue.open(node.staff, "sue", PASSWORD, PERIOD);
   await everyTab(sue, api);

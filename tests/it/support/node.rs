@@ -14,13 +14,13 @@ use super::wait::until;
 /// The tests' API key, with the roles supervisor and admin.
 pub const KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-/// The default test configuration: the demo without its later additions, plus [`KEY`].
+/// The default test configuration: the minimal center, a service with a flow, and [`KEY`].
 pub fn center() -> String {
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     format!(
         "{}{LIVE_ONLY}\n[key.tests]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]\n",
-        concat!(include_str!("../../../config/demo.toml"), include_str!("../../../config/demo-flow.toml"))
+        concat!(include_str!("../../../config/demo.toml"), include_str!("flow.toml"))
     )
 }
 

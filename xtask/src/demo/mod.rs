@@ -25,9 +25,9 @@ const FLOWS: &str = "
 Emails and CRM requests are printed here.
 ";
 
-/// The files in `config` from which `--channels` builds its configuration. The configuration also includes
+/// The files from which `--channels` builds its configuration. The configuration also includes
 /// the simulator's TOML tables.
-const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
+const CHANNELS_CENTER: [&str; 2] = ["crates/sample-data/demo.toml", "config/demo-channels.toml"];
 /// Added to `--phone-port`. The mock mail server uses the ports between them.
 const SHOP_PORT_OFFSET: u16 = 4;
 /// A message template that is approved for the simulated WhatsApp account.
@@ -185,15 +185,15 @@ fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow
     let simulator = Simulator::start(simulator, args.phone_port, 1)?;
     let mut center = String::new();
     for name in CHANNELS_CENTER {
-        center.push_str(&std::fs::read_to_string(step::root().join("config").join(name))?);
+        center.push_str(&std::fs::read_to_string(step::root().join(name))?);
     }
-    center.push_str(&simulator.text("config?service=inbox", None)?);
+    center.push_str(&simulator.text("config?service=orders", None)?);
     let file = std::path::absolute(step::target().join("demo-channels.toml"))?;
     std::fs::write(&file, center + TEMPLATE).with_context(|| format!("cannot write {}", file.display()))?;
     let public = listener(args, "--public", 7080);
     simulator.connect([public])?;
     println!("\n  Write as a customer    http://{}/", simulator.address);
-    println!("  Use the web chat       http://{public}/?service=messages");
+    println!("  Use the web chat       http://{public}/?service=care");
     println!(
         "  Answer as an agent     http://{}/   ann, password holdfast-demo\n",
         listener(args, "--staff", 7081)
@@ -223,6 +223,7 @@ mod tests {
     fn the_files_of_the_demo_share_no_table() {
         let mut seen = BTreeSet::new();
         for file in [
+            "crates/sample-data/demo.toml",
             "crates/sample-data/center.toml",
             "config/demo-mailbox/tables.toml",
             "config/demo-shop/tables.toml",

@@ -27,8 +27,8 @@ const ON_CHANNEL: f64 = 0.18;
 const OPEN_AFTER: u64 = 25 * MINUTE;
 /// Channels with their relative frequency. They are not configured, so nothing is ever sent to a provider.
 const CHANNELS: [(&str, u64); 4] = [("whatsapp", 4), ("email", 3), ("telegram", 1), ("sms", 2)];
-/// The probability that a question about billing or a subscription is asked in the help center.
-const WRONG_SERVICE: f64 = 0.22;
+/// The probability that a customer with a question about billing or a subscription chooses no topic.
+const NO_TOPIC: f64 = 0.22;
 
 /// The assigned agent, or the assignee in the inbox.
 fn handler(session: &Session) -> Option<&AgentId> {
@@ -62,13 +62,16 @@ impl<'a> Simulation<'a> {
             self.act(&mut chat, Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
             // Here the customer creates the conversation, and may not set `system` keys.
             self.act(&mut chat, Actor::System, Act::Data { set: label, remove: Vec::new() });
-            if service == "team" {
+            if service == "care" {
                 let pause = self.random.delay(1_800.0, 0.9);
                 self.schedule_after(pause, Task::Chat(chat.number, ChatTask::Take));
             }
         } else {
             init.data.extend(label);
-            let has_bot = service == "help";
+            let team = chat.story.topic.queue;
+            let has_topic = team != service && !self.random.chance(NO_TOPIC);
+            init.data.extend(has_topic.then(|| ("customer.topic".to_owned(), team.to_owned())));
+            let has_bot = service == "support" && !has_topic;
             let text = (!has_bot).then_some(question);
             self.act(&mut chat, Actor::System, Act::Create { init, customer: Some(nick), text });
             chat.presence.connected(CUSTOMER, self.now);
@@ -90,12 +93,7 @@ impl<'a> Simulation<'a> {
         let topic = *random.weighted(&language.topics, |topic| topic.weight);
         let is_on_channel = is_answerable && random.chance(ON_CHANNEL);
         let channel = is_on_channel.then(|| random.weighted(&CHANNELS, |channel| channel.1).0);
-        let name = match topic.service {
-            _ if channel == Some("sms") => "messaging",
-            _ if is_on_channel => "team",
-            "billing" | "subscriptions" if random.chance(WRONG_SERVICE) => "help",
-            service => service,
-        };
+        let name = if is_on_channel { "care" } else { topic.service };
         let values = Values::new(language, customer.first, random);
         let mut entropy = [0; 10];
         entropy.copy_from_slice(&random.bits().to_be_bytes()[..10]);

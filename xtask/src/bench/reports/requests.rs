@@ -44,7 +44,7 @@ const SEARCHES: [(&str, &[&str]); 4] = [
             "q=refund&disposition=refunded",
             "q=order&tag=complaint",
             "q=order&from=2025-03-01&to=2025-03-31&zone=Europe/Berlin",
-            "q=the&service=shop&state=closed",
+            "q=the&service=sales&state=closed",
             "channel=whatsapp",
             "q=deliver*&channel=web&missed_deadline=none",
         ],
