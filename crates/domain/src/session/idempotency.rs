@@ -394,10 +394,13 @@ fn is_part_of(stored: &TagChange, change: &TagChange) -> bool {
 }
 
 fn same_init(init: &SessionInit, stored: &SessionInit, masked: bool) -> bool {
+    // The owner adds the reference.
+    let mut data = stored.data.clone();
+    data.retain(|key, _| key != super::reference::KEY || init.data.contains_key(key));
     init.service == stored.service
         && init.identity == stored.identity
         && init.creator == stored.creator
-        && (masked || same_values(&init.contact, &stored.contact) && same_values(&init.data, &stored.data))
+        && (masked || same_values(&init.contact, &stored.contact) && same_values(&init.data, &data))
 }
 
 /// A masked key is stored under another name, in the same namespace.
