@@ -1,7 +1,8 @@
 //! Decides from waiting times which work a node accepts. It is pure: the caller supplies the time.
 //!
 //! An *operation* is a journal write, or a read that a client waits for. It lasts until its worker handles the
-//! result, so it includes the wait for the store, for a CPU and for the worker.
+//! result. Requests that wait for a CPU are no operations yet, so a *probe* task queues behind them: its wait,
+//! and the operations that begin meanwhile, are added.
 //!
 //! Operations that are slow do not prove an overload, because the store may be slow at any load. The node is
 //! overloaded if they complete, take twice as long as when they became slow, and still pile up. It then
@@ -14,6 +15,8 @@ use std::time::Duration;
 const SAMPLE: Duration = Duration::from_millis(100);
 /// A longer sample was mostly idle or stalled, and says little about the throughput.
 const SAMPLE_MAX: Duration = Duration::from_millis(500);
+/// The shortest time between the starts of two probes.
+const PROBE_EVERY: Duration = Duration::from_millis(20);
 /// Shorter waits are never a queue.
 const SLOW: Duration = Duration::from_millis(40);
 /// The slow samples that set the baseline. The first may include operations from before the slowdown.
@@ -50,11 +53,23 @@ struct Sample {
     waited: Duration,
 }
 
+/// What a probe found in the queue for the CPU.
+#[derive(Clone, Copy, Debug, Default)]
+struct CpuQueue {
+    wait: Duration,
+    backlog: u32,
+}
+
 /// A node's backlog and recent waits. Times are durations since the process started.
 #[derive(Debug, Default)]
 pub struct Judge {
     backlog: u32,
     sample: Sample,
+    probe_began: Duration,
+    /// The operations that began since, while the probe is waiting.
+    probe_backlog: Option<u32>,
+    cpu: CpuQueue,
+    cpu_known_until: Duration,
     /// Decaying sums of the completions and of the time that they took.
     completed: u32,
     elapsed: Duration,
@@ -73,6 +88,30 @@ impl Judge {
     /// Records the start of an operation.
     pub fn begin(&mut self) {
         self.backlog += 1;
+        self.probe_backlog = self.probe_backlog.map(|backlog| backlog.saturating_add(1));
+    }
+
+    /// Whether the caller must queue a task that calls [`Self::end_probe`].
+    pub fn begin_probe(&mut self, now: Duration) -> bool {
+        let is_due = self.probe_backlog.is_none() && now >= self.probe_began + PROBE_EVERY;
+        if is_due {
+            (self.probe_began, self.probe_backlog) = (now, Some(0));
+        }
+        is_due
+    }
+
+    /// Records that the probe got a CPU.
+    pub fn end_probe(&mut self, now: Duration) {
+        let wait = now.saturating_sub(self.probe_began);
+        self.cpu = CpuQueue { wait, backlog: self.probe_backlog.take().unwrap_or(0) };
+        self.cpu_known_until = now + SAMPLE;
+    }
+
+    /// The last probe's result, unless the node has been idle since.
+    fn cpu_queue(&self, now: Duration) -> CpuQueue {
+        let is_current = now < self.cpu_known_until
+            || (self.probe_backlog.is_some() && self.probe_began < self.cpu_known_until);
+        if is_current { self.cpu } else { CpuQueue::default() }
     }
 
     /// Records the end of an operation.
@@ -84,17 +123,18 @@ impl Judge {
             let sample = std::mem::replace(&mut self.sample, Sample { began: now, ..Sample::default() });
             self.completed = self.completed * 3 / 4 + sample.count;
             self.elapsed = self.elapsed * 3 / 4 + (now - sample.began).min(SAMPLE_MAX);
-            self.assess(sample.waited / sample.count, now);
+            let cpu = self.cpu_queue(now);
+            self.assess(sample.waited / sample.count + cpu.wait, self.backlog + cpu.backlog, now);
         }
     }
 
-    fn assess(&mut self, wait: Duration, now: Duration) {
+    fn assess(&mut self, wait: Duration, backlog: u32, now: Duration) {
         let is_overloaded = now < self.overloaded_until;
         self.slow_samples = if wait > SLOW { self.slow_samples.saturating_add(1) } else { 0 };
         let ceiling = match is_overloaded {
             false if self.slow_samples <= BASELINE_SAMPLES => wait,
             // The store itself has become slower.
-            _ if self.backlog <= BACKLOG_SMALL => self.baseline * 5 / 4,
+            _ if backlog <= BACKLOG_SMALL => self.baseline * 5 / 4,
             _ => self.baseline,
         };
         self.baseline = wait.min(ceiling).max(SLOW);
@@ -103,13 +143,13 @@ impl Judge {
             return;
         }
         let least = if self.queued_samples == 0 { u32::MAX } else { self.least_backlog };
-        self.least_backlog = least.min(self.backlog);
+        self.least_backlog = least.min(backlog);
         self.queued_samples = self.queued_samples.saturating_add(1);
-        if self.queued_samples < CONFIRMATIONS || self.backlog < BACKLOG_CROWDED {
+        if self.queued_samples < CONFIRMATIONS || backlog < BACKLOG_CROWDED {
             return;
         }
         self.crowded_until = now + HOLD;
-        if !is_overloaded && self.backlog >= BACKLOG_OVERLOADED.max(self.least_backlog * 3 / 2) {
+        if !is_overloaded && backlog >= BACKLOG_OVERLOADED.max(self.least_backlog * 3 / 2) {
             (self.overloaded_since, self.overloaded_until) = (now, now + HOLD);
         }
     }
@@ -122,7 +162,12 @@ impl Judge {
 
     /// Whether to accept a request. A rejection prolongs the overload.
     pub fn admits(&mut self, demand: Demand, now: Duration) -> bool {
-        if now >= self.overloaded_until || self.backlog <= BACKLOG_SMALL {
+        let mut cpu = self.cpu_queue(now);
+        if let Some(backlog) = self.probe_backlog {
+            cpu.wait = cpu.wait.max(now.saturating_sub(self.probe_began));
+            cpu.backlog = cpu.backlog.max(backlog);
+        }
+        if now >= self.overloaded_until || self.backlog + cpu.backlog <= BACKLOG_SMALL {
             return true;
         }
         let limit = match demand {
@@ -130,7 +175,7 @@ impl Judge {
             Demand::Running if now < self.overloaded_since + RUNNING_GRACE => return true,
             Demand::Running => self.baseline * 3 / 2 + RUNNING_MARGIN,
         };
-        let is_admitted = self.elapsed * self.backlog / self.completed.max(1) <= limit;
+        let is_admitted = self.elapsed * self.backlog / self.completed.max(1) + cpu.wait <= limit;
         if !is_admitted {
             self.overloaded_until = now + HOLD;
         }

@@ -7,6 +7,7 @@ mod judge;
 mod tests;
 
 use std::sync::Arc;
+use std::task::Poll;
 use std::time::Duration;
 
 use holdfast_base::limits;
@@ -56,8 +57,29 @@ impl Overload {
     }
 
     pub(crate) fn begin(&self) -> Operation {
+        let began = self.now();
         self.0.judge.lock().begin();
-        Operation { overload: self.clone(), began: self.now() }
+        self.probe(began);
+        Operation { overload: self.clone(), began }
+    }
+
+    /// Measures the wait for a CPU. Only work starts a probe, so an idle node runs none.
+    fn probe(&self, now: Duration) {
+        if !self.0.judge.lock().begin_probe(now) {
+            return;
+        }
+        let overload = self.clone();
+        let mut has_queued = false;
+        self.0.runtime.spawn(Box::pin(std::future::poll_fn(move |context| {
+            // Tokio runs a new task first, but one that wakes itself last.
+            if !std::mem::replace(&mut has_queued, true) {
+                context.waker().wake_by_ref();
+                return Poll::Pending;
+            }
+            let now = overload.now();
+            overload.0.judge.lock().end_probe(now);
+            Poll::Ready(())
+        })));
     }
 
     pub(crate) fn is_crowded(&self) -> bool {
@@ -71,6 +93,7 @@ impl Overload {
         if self.0.judge.lock().admits(demand, now) {
             return Ok(());
         }
+        self.probe(now);
         let (reason, retry_ms) = match demand {
             Demand::New => ("overload_new", NEW_RETRY_MS),
             Demand::Running => ("overload_running", limits::REPEAT_AFTER),

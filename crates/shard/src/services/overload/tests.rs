@@ -133,3 +133,26 @@ fn a_starved_machine_with_few_clients_rejects_nothing() {
     let mut model = Model::calm();
     assert_eq!(model.run(10, Second { new: 15, running: 15, capacity: 10, latency: 50 }).rejected(), 0);
 }
+
+#[test]
+fn requests_that_pile_up_before_the_cpu_are_an_overload_although_the_store_is_fast() {
+    let mut judge = Judge::default();
+    let mut now = Duration::from_secs(1);
+    let mut rejected_at = None;
+    // Each request takes a millisecond, and twice as many arrive meanwhile.
+    for queued in [25, 50, 100, 200, 400, 800] {
+        assert!(judge.begin_probe(now));
+        for _ in 0..queued {
+            if !judge.admits(Demand::New, now) {
+                rejected_at.get_or_insert(queued);
+                continue;
+            }
+            judge.begin();
+            now += Duration::from_millis(1);
+            judge.end(now, now);
+        }
+        judge.end_probe(now);
+    }
+    assert_eq!(rejected_at, Some(800));
+    assert!(judge.admits(Demand::New, now + Duration::from_secs(1)), "an idle node forgets the queue");
+}
