@@ -24,7 +24,8 @@ const ORDERS = [
   { order: "1001", date: "2026-11-23", status: "delivered", total: "€34.50", invoice: "http://shop.example/1001" },
 ];
 
-const agent = (name) => `[agent.${name}]\nunits = ["shop"]\nroles = ["agent"]\nqueues = ["desk"]\ncapacity = 3\n${PASSWORD_HASH}\n`;
+const agent = (nick) =>
+  `[agent.${nick.toLowerCase()}]\nnick = "${nick}"\nunits = ["shop"]\nroles = ["agent"]\nqueues = ["desk"]\ncapacity = 3\n${PASSWORD_HASH}\n`;
 
 /** Starts a node and its shop. `shop.calls` has the arguments of each lookup. */
 async function open(startNode) {
@@ -35,6 +36,7 @@ async function open(startNode) {
 inbox = true
 ask_rating = false
 [unit.shop]
+title = "Shop"
 [queue.desk]
 unit = "shop"
 [service.support]
@@ -46,6 +48,7 @@ unit = "shop"
 queue = "desk"
 identity_key = "${KEY}"
 async = true
+timers = { absent_after = "1s", leave_after = "2s" }
 [webhook.shop]
 url = "${url}"
 secret = "${SECRET}"
@@ -56,9 +59,13 @@ webhook = "shop"
 units = ["shop"]
 effect = "read"
 bind = { customer = "identity" }
-${agent("ann")}${agent("ben")}`);
+${agent("Ann")}${agent("Ben")}`);
   return { node, shop };
 }
+
+/** The customer writes and goes, so that the conversation enters the inbox. */
+const leaveMessage = (node, nick, text, more) =>
+  Object.assign(new Caller(), { node }).ask("POST", "", { service: "messages", nick, text, ...more });
 
 async function visit(user, nick) {
   await user.view("Open");
@@ -67,8 +74,8 @@ async function visit(user, nick) {
 
 test("the order card loads once for two desks, and only for a verified customer", async ({ startNode, person }) => {
   const { node, shop } = await open(startNode);
-  await Caller.come(node, "Cora", "Where is my lamp?", { service: "messages", identity: sign("cora") });
-  await Caller.come(node, "Max", "Where is my order?", { service: "messages" });
+  await leaveMessage(node, "Cora", "Where is my lamp?", { identity: sign("cora") });
+  await leaveMessage(node, "Max", "Where is my order?");
   const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
   const ben = await DeskUser.arrive(await person(), node, "ben");
   const card = ann.section("Orders");
@@ -86,6 +93,7 @@ test("the order card loads once for two desks, and only for a verified customer"
   await asked;
   await ann.open("Cora");
   assert.equal((await (await asked).response()).status(), 200);
+  await ben.page.unrouteAll();
   await expect(ben.section("Orders").getByRole("status")).toContainText("As of");
   await expect(card.getByRole("row", { name: "1002 2027-01-04 shipped €89.00" })).toBeVisible();
   await expect(card.getByRole("cell", { name: "Reading lamp", exact: true })).toBeVisible();
@@ -110,7 +118,7 @@ test("the order card loads once for two desks, and only for a verified customer"
 test("the language is detected, and an agent's choice overrides it for everyone", async ({ startNode, person }) => {
   const { node } = await open(startNode);
   const question = "Guten Tag, meine Bestellung ist leider noch immer nicht angekommen. Können Sie bitte nachsehen, wo sie ist?";
-  await Caller.come(node, "Jonas", question, { service: "messages" });
+  await leaveMessage(node, "Jonas", question);
   const [ann, ben] = [await DeskUser.arrive(await person(), node, "ann"), await DeskUser.arrive(await person(), node, "ben")];
   const picker = (user) => user.side().getByRole("combobox", { name: "Language" });
   await visit(ann, "Jonas");
@@ -129,9 +137,12 @@ test("a live chat can be snoozed if a later reply reaches its customer", async (
   await ann.setReady(true);
   await Caller.come(node, "Max", "Hello");
   await ann.accept();
-  await expect(ann.button("Snooze")).toBeHidden();
   const cora = await Caller.come(node, "Cora", "Is the lamp in stock?", { identity: sign("cora") });
   await ann.accept();
+  await ann.open("Cora");
+  await ann.button("Snooze").waitFor();
+  await ann.open("Max");
+  await expect(ann.button("Snooze")).toBeHidden();
   await ann.open("Cora");
   await ann.write("I will ask the warehouse.");
   await look(ann.page, "context-live");

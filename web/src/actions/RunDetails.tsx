@@ -1,7 +1,7 @@
 /** What an action was asked to do, and what came of it. */
 
 import { t } from "./i18n.ts";
-import { parametersOf } from "./parameters.ts";
+import { isObject, parametersOf } from "./parameters.ts";
 import { parseShown, type Run } from "./runs.ts";
 import { Values } from "./Values.tsx";
 
@@ -21,10 +21,16 @@ export function Arguments({ run: { proposed }, schema }: { run: Run; schema?: un
   );
 }
 
+/** The only key of `{"orders": […]}` would repeat the action's title. */
+function unwrapped(result: unknown): unknown {
+  const values = isObject(result) ? Object.values(result) : [];
+  return values.length === 1 && Array.isArray(values[0]) && isObject(values[0][0]) ? values[0] : result;
+}
+
 export function Result({ run: { ended } }: { run: Run }) {
   return (
     <>
-      {ended?.result && <Values value={parseShown(ended.result)} isResult />}
+      {ended?.result && <Values value={unwrapped(parseShown(ended.result))} isResult />}
       {ended?.is_cut && <p class="soft small-text">{t("cut")}</p>}
     </>
   );

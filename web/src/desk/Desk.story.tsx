@@ -29,8 +29,8 @@ const open = (session: string, more: Pick<ModelOptions, "onEvent">) =>
 
 /** A conversation with these events, the last of which happened `ago` seconds ago. */
 function conversation(nick: string, ago: number, events: readonly Loose[]): Conversation {
-  const waitingSince = async () => new Date(clock.now() - ago * 1000).toISOString();
-  const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann", waitingSince }, "assigned");
+  const readStatus = async () => ({ waiting_since: new Date(clock.now() - ago * 1000).toISOString() });
+  const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann", readStatus }, "assigned");
   const whole: Loose[] = [
     { type: "created", service: "help", contact: { email: "leyla@example.com" }, data: { "customer.order": "48213, grinder" } },
     { type: "joined", party: { party: 1, role: "customer", nick } },

@@ -12,13 +12,16 @@ import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
 import { Draft as Written } from "../email/draft.ts";
 import { adoptDrafts, inheritReply, resume } from "../email/sent.ts";
-import { type Facts, follow, isActive, isReachable, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
+import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 import { afterUploads } from "./uploads.ts";
 import { CustomerWait, mayChangeWait } from "./wait.ts";
 
-const readWait = async (session: string): Promise<string | null> =>
-  (await callStaff("GET /v1/sessions/{session}", { path: { session } })).waiting_since ?? null;
+const readStatus = (session: string): Promise<{ waiting_since?: string | null; can_snooze?: boolean }> =>
+  callStaff("GET /v1/sessions/{session}", { path: { session } });
+
+/** The events after which a later reply may reach the customer of a live chat, or no longer does. */
+const CHANGES_REACH: readonly Event["type"][] = ["data", "delivery_target_added", "delivery_target_removed"];
 
 /** The audience of the composer. */
 export type To = "all" | "staff";
@@ -57,7 +60,7 @@ interface Owner {
   choose?: (session: string) => void;
   open?: (session: string, source: Source) => Conversation;
   /** Replaces the request to the server. */
-  waitingSince?: typeof readWait;
+  readStatus?: typeof readStatus;
 }
 
 export class Conversation {
@@ -85,6 +88,7 @@ export class Conversation {
   readonly agent: string;
   private reportedSeen = 0;
   readonly store: Store;
+  private readonly canSnoozeLive = signal(false);
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
 
@@ -99,7 +103,11 @@ export class Conversation {
     const openedAt = clock.now();
     const needsWait = () => source !== "record" && !this.next.inbox && !this.next.isClosed;
     const isShown = () => desk.conversations?.peek().has(session) ?? true;
-    const wait = new CustomerWait(async () => (needsWait() && isShown() ? (desk.waitingSince ?? readWait)(session) : null));
+    const wait = new CustomerWait(async () => {
+      const status = needsWait() && isShown() ? await (desk.readStatus ?? readStatus)(session) : {};
+      this.canSnoozeLive.value = !!status.can_snooze;
+      return status.waiting_since ?? null;
+    });
     const onEvent = (event: Event) => {
       if (source !== "record" && Date.parse(event.at) >= openedAt) {
         if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();
@@ -111,7 +119,7 @@ export class Conversation {
       // A redacted field can be the source of any fact, and `created` starts them again.
       const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
       this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
-      if (needsWait() && mayChangeWait(event)) void wait.refresh();
+      if (needsWait() && (mayChangeWait(event) || CHANGES_REACH.includes(event.type))) void wait.refresh();
     };
     this.model =
       source === "record"
@@ -211,7 +219,7 @@ export class Conversation {
     const { value: facts } = this.facts;
     const service = serviceOf(facts.service);
     const isLeftMessage = service?.leave_message && facts.data[DEFERRED];
-    return isServing(facts) && !!(facts.inbox || service?.async || isLeftMessage || (service?.inbox && isReachable(facts)));
+    return isServing(facts) && !!(facts.inbox || service?.async || isLeftMessage || this.canSnoozeLive.value);
   }
 
   /** The server rejects this if the customer has written something that the page does not show yet. */

@@ -44,8 +44,6 @@ export interface Facts extends CenterFacts {
   data: Record<string, string>;
   /** Where unread replies are emailed while the customer is away. */
   email: { target: number; address: string } | null;
-  /** Whether the customer has registered a device for push notifications. */
-  hasDevice: boolean;
   /** The customer's verified identity; empty for an anonymous customer. */
   identity: string;
   /**
@@ -88,7 +86,6 @@ export const NOTHING: Facts = {
   contact: {},
   data: {},
   email: null,
-  hasDevice: false,
   identity: "",
   me: 0,
   audience: "all",
@@ -120,10 +117,6 @@ export const inferredLanguage = ({ data, contact }: Facts): string =>
   contact["language"] || data["system.language"] || data["system.locale"] || "";
 
 export const isVerified = ({ identity, link }: Facts): boolean => identity !== "" || !!link?.verified;
-
-/** Whether a later reply may reach the customer of a live chat. The server also checks the address. */
-export const isReachable = ({ identity, hasDevice, data, contact }: Facts): boolean =>
-  !!(identity || hasDevice || ["email", "mail"].some((key) => data[`customer.${key}`] || contact[key]));
 
 export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";
 
@@ -179,7 +172,6 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "data":
       return { ...facts, data: merged(facts.data, event.set, event.removed) };
     case "delivery_target_added":
-      if (event.kind === "push") return { ...facts, hasDevice: true };
       return event.kind === "email" ? { ...facts, email: { target: event.target, address: event.address ?? "" } } : facts;
     case "delivery_target_removed":
       return event.target === facts.email?.target ? { ...facts, email: null } : facts;
