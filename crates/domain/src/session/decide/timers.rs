@@ -103,6 +103,10 @@ impl Session {
                 break;
             }
             builder.fire(due);
+            // The rules that waited for the contact must run before the flow starts, which `finish` ensures.
+            if due == Due::Contact && builder.state.is_before_flow() {
+                break;
+            }
             builder.settle();
         }
         builder.finish()
