@@ -7,6 +7,7 @@ import { text } from "node:stream/consumers";
 import { expect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
 import { LAPTOP, look } from "../support/browser.mjs";
+import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { mailServer } from "../support/mail.mjs";
 import { DeskUser, PASSWORD_HASH } from "./setup.mjs";
@@ -20,7 +21,7 @@ const center = (imap, smtp) => `
 service_defaults = { ask_rating = false }
 unit.shop = { title = "Shop" }
 queue.care = { unit = "shop", title = "Customer care" }
-service.care = { unit = "shop", queue = "care", async = true, inbox = true }
+service.care = { unit = "shop", queue = "care", async = true, inbox = true, timers = { absent_after = "1s", leave_after = "2s" } }
 tag.vip = { title = "VIP", priority = 20 }
 tag.outage = {}
 tag.refund = {}
@@ -87,11 +88,10 @@ async function outage(startNode, customers) {
   const identifiers = [{ kind: "email", value: "vera@customer.example" }];
   const { contact_id, version } = await api.call("POST", "contacts", { identifiers, attributes: { name: "Vera" } });
   await api.call("PATCH", `contacts/${contact_id}`, { add_tags: ["vip"] }, { "If-Match": String(version) });
-  const write = ({ name, address, subject, question, cc = "" }, parent = "") => {
-    const body = new URLSearchParams({ from: `${name} <${address}>`, subject, text: question, cc, parent });
-    return fetch(/read their email at (\S+)/.exec(tables)[1], { method: "POST", body, redirect: "manual" });
-  };
-  for (const customer of customers) await write(customer);
+  for (const { name, address, subject, question, cc = "" } of customers) {
+    const body = new URLSearchParams({ from: `${name} <${address}>`, subject, text: question, cc, parent: "" });
+    await fetch(/read their email at (\S+)/.exec(tables)[1], { method: "POST", body, redirect: "manual" });
+  }
   const open = async () => (await api.call("GET", "inbox?view=open&limit=50")).entries;
   const isReady = ({ nick, language, priority }) => language && (nick !== "Vera" || priority);
   await expect.poll(async () => (await open()).filter(isReady), { timeout: 60_000 }).toHaveLength(customers.length);
@@ -158,13 +158,14 @@ test("31 customers get one reply each in their language, in five clicks", async 
 test("typed replies, failures, a snooze and the Assign list", async ({ startNode, person }) => {
   const { node, api, sessions, replies } = await outage(startNode, customersOf("Alice Bernd Chloe Vera"));
   const zoe = await Staff.signIn(node, "zoe");
+  const colleague = await DeskUser.arrive(await person(), node, "zoe");
   const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
   const { page } = ann;
   const [tools, results] = [page.locator(".list-tools"), page.locator(".bulk-results")];
   await ann.view("Open");
 
   await test.step("Assign lists teams, then available colleagues", async () => {
-    await (await DeskUser.arrive(await person(), node, "zoe")).setReady(true);
+    await colleague.setReady(true);
     await ann.open("Vera");
     await page.locator(".assign").click();
     const targets = page.locator("[popover]:popover-open button bdi");
@@ -186,8 +187,12 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     await ann.dialog().getByLabel("German: 1 customer").fill("Wir kümmern uns.");
     await look(page, "outage-typed");
     await zoe.call("POST", `sessions/${sessions.Vera}/messages`, { text: "I will call you." });
-    await page.route(`**/${sessions.Chloe}/messages`, () => page.reload(), { times: 1 });
+    const isInterrupted = Promise.withResolvers();
+    await page.route(`**/${sessions.Chloe}/messages`, isInterrupted.resolve, { times: 1 });
     await ann.button("Send 4 replies").click();
+    await isInterrupted.promise;
+    await page.reload();
+    await results.getByText("succeeded").waitFor();
     await expect(results).toContainText("3 of 4 succeeded");
     await expect(results.locator(".failed")).toHaveText(/^Vera: Not sent: a colleague has just replied/);
     await expect(tools).toContainText("1 selected");
@@ -207,5 +212,25 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     await expect(results.locator(".failed")).toHaveText(/^Alice: \W*Ben\W* has taken/);
     await expect(results).toContainText("3 of 4 succeeded");
     await expect.poll(async () => (await api.call("GET", "inbox?view=parked")).entries).toHaveLength(3);
+  });
+
+  await test.step("a macro completes web messages, except one whose customer has written again", async () => {
+    await ann.button("Clear selection").click();
+    await colleague.setReady(false);
+    const leaveMessage = async (nick) => {
+      const caller = Object.assign(new Caller(), { node });
+      return Object.assign(caller, await caller.ask("POST", "", { service: "care", nick, text: "Is it down?" }));
+    };
+    const [omar, pia] = [await leaveMessage("Omar"), await leaveMessage("Pia")];
+    await expect.poll(async () => (await api.call("GET", "inbox?view=open")).entries).toHaveLength(3);
+    await page.reload();
+    await ann.button("Select the group Needs reply").click();
+    await ann.button("Reply", tools).click();
+    await ann.dialog().getByRole("radio", { name: "All clear" }).click();
+    await pia.say("And where is my order?");
+    await ann.button("Send 2 replies").click();
+    await expect(results.getByRole("listitem")).toHaveText(["Pia: Skipped: the customer has written again", "Omar: Replied · Complete"]);
+    const hasReply = async (caller) => (await caller.texts()).includes("The shop works again.");
+    assert.deepEqual([await hasReply(omar), await hasReply(pia)], [true, false]);
   });
 });
