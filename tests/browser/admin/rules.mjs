@@ -125,19 +125,21 @@ async function makeRules(ann, within) {
   await ann.apply(6);
 }
 
-async function makeMacro(ann) {
-  const { page } = ann;
-  await page.getByRole("link", { name: "Responses" }).first().click();
-  await ann.press("New response");
+async function makeMacro(sue) {
+  const { page } = sue;
+  await sue.press("New response");
   await type(page.getByLabel("Name", { exact: true }), "paid");
   await type(page.getByLabel("Text", { exact: true }), "We have paid it back, {First name}.");
-  await ann.press("Add a tag");
+  await sue.press("Add a tag");
   await type(page.getByRole("textbox", { name: "Find a tag" }), "Paid back");
-  await ann.press("Create the tag “Paid back”");
-  await ann.press("Create");
+  await sue.press("Create the tag “Paid back”");
+  await expect(page.getByRole("dialog").getByLabel("Priority")).toBeFocused();
+  await page.keyboard.type("20");
+  if (process.env.INSPECT_ALL) await look(page, "new-tag");
+  await sue.press("Create");
   await page.getByRole("button", { name: "Remove tag Paid back" }).waitFor();
   await page.getByRole("radio", { name: "Complete" }).click();
-  await ann.press("Save");
+  await sue.press("Save");
   await page.getByText("Saved. Agents can use it now.").waitFor();
 }
 
@@ -200,9 +202,14 @@ test("rules and macros take at most ten clicks each", async ({ folder, startNode
   const ann = await Admin.open(page, node.staff, "ann");
   await makeRules(ann, within);
   await write("Lena Fox", "Where is my refund?");
-  await within("a macro that replies, tags and completes", () => makeMacro(ann));
-  if (process.env.INSPECT_ALL) await look(page, "macro");
+  const sue = new Admin(await person(LAPTOP), "Sue");
+  const withinForSue = await countClicks(sue.page);
+  await sue.signIn(`${node.staff}/responses`, "sue", PASSWORD, { ready: false });
+  await withinForSue("a supervisor's macro that replies, sets a new tag and completes", () => makeMacro(sue));
+  if (process.env.INSPECT_ALL) await look(sue.page, "macro");
+  await ann.edit("Tags", "paid-back");
+  await expect(ann.field("Priority")).toHaveValue("20");
   const [ben, kim] = [await DeskUser.arrive(await person(), node, "ben"), await DeskUser.arrive(await person(), node, "kim")];
   await useMacro(ben, kim, "Lena Fox");
-  assert.deepEqual([...ann.errors, ...ben.errors], []);
+  assert.deepEqual([...ann.errors, ...sue.errors, ...ben.errors], []);
 });

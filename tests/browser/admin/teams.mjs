@@ -118,6 +118,32 @@ async function checkPages(ann) {
   await ann.checkpoint("rule-language");
 }
 
+/** Without its question, the menu leads to one team only, until that step gets a condition. */
+async function checkFlow(ann) {
+  const warning = ann.page.getByText(/^Nothing leads to step/);
+  await ann.create("Flows", "Menu", /^Route by topic/);
+  await ann.press("Remove step");
+  await expect(warning).toHaveText("Nothing leads to steps 2, 3, 4, so they never run.");
+  await ann.checkpoint("flow-unreachable");
+  await ann.field("Run this step").selectOption("If the language is English");
+  await expect(warning).toHaveText("Nothing leads to steps 3, 4, so they never run.");
+  await ann.checked();
+}
+
+async function checkArticle(ann, node) {
+  const { page } = ann;
+  await page.goto(`${node.staff}/responses?tab=articles&view=new`);
+  await page.getByLabel("Title", { exact: true }).fill("Lumo returns");
+  await page.getByRole("textbox", { name: /^Text/ }).fill("Send it back within 30 days.");
+  await page.getByRole("checkbox", { name: "Lumo" }).check();
+  await ann.press("Save");
+  await page.waitForURL(/article=lumo-returns/);
+  await page.reload();
+  await expect(page.getByRole("checkbox", { name: "Lumo" })).toBeChecked();
+  await expect(page.getByRole("checkbox", { name: "Nordhaus" })).not.toBeChecked();
+  await ann.checkpoint("article-brands");
+}
+
 /** A live chat of the first brand and a message to the second reach their teams. */
 async function checkRouting(node, { control }) {
   const post = async (url, body) =>
@@ -156,5 +182,7 @@ test("two brands and three language teams", async ({ folder, startNode, person }
   assert.ok(ann.actions <= ACTIONS_MAX, `the set-up took ${ann.actions} clicks and entries`);
   await checkRouting(node, simulator);
   await checkPages(ann);
+  await checkFlow(ann);
+  await checkArticle(ann, node);
   assert.deepEqual(ann.errors, []);
 });

@@ -152,7 +152,7 @@ function Fields({ list, content, onChange }: FieldsProps) {
         <Field {...field("language")} hint={t("language.hint")} />
       </div>
       <Units list={list} units={content.units ?? []} onChange={(units) => onChange({ units })} />
-      <Services services={content.services ?? []} onChange={(services) => onChange({ services })} />
+      <Services list={list} services={content.services ?? []} onChange={(services) => onChange({ services })} />
       <Check label={t("internal.long")} checked={content.internal === true} onChange={(internal) => onChange({ internal })} />
     </>
   );

@@ -72,8 +72,16 @@ export function Units({ list, units, onChange }: { list: ArticleList; units: str
 }
 
 /** The services whose bot, widget and agents offer an article. */
-export function Services({ services, onChange }: { services: string[]; onChange: (services: string[]) => void }) {
-  const all = [...new Set([...(choices.value?.services ?? []).map(({ service }) => service), ...services])];
+export function Services({
+  list,
+  services,
+  onChange,
+}: {
+  list: ArticleList;
+  services: string[];
+  onChange: (services: string[]) => void;
+}) {
+  const all = [...new Set([...list.services, ...services])];
   if (all.length < 2 && services.length === 0) return null;
   return (
     <fieldset>

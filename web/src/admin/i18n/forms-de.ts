@@ -8,7 +8,7 @@ export default {
   "help.oneUnit:units": "Wählen Sie Ihr Unternehmen, um Zugriff auf seine Gespräche zu gewähren.",
   "help.service":
     "Ein Service ist eine Marke oder ein Chat, den Kunden beginnen können, mit eigenem Widget, Kanälen, Öffnungszeiten und Artikeln.",
-  "help.queue": "Ein Team sind die Agenten, die sich Gespräche teilen, mit eigenen Sprachen, Zeiten und Antwortzeiten.",
+  "help.queue": "Die Agenten eines Teams teilen sich seine Gespräche. Jedes Team hat eigene Sprachen, Zeiten und Antwortzeiten.",
   "help.workbin": "Ein gemeinsamer Ordner enthält zurückgestellte Gespräche. Jeder Agent hat außerdem einen persönlichen.",
   "help.agent": "Alle, die sich anmelden: Agenten, Supervisoren und Admins.",
   "help.mail": "Der Mailserver für Einladungen, Antworten an abwesende Kunden und Gesprächsprotokolle.",

@@ -6,7 +6,7 @@ export default {
   "help.oneUnit:unit": "If parts of your company must not see each other's conversations, add an entry for each.",
   "help.oneUnit:units": "Select your company to grant access to its conversations.",
   "help.service": "A service is a brand or a chat that customers can start, with its own widget, channels, hours and articles.",
-  "help.queue": "A team is the agents who share conversations, with their own languages, hours and reply targets.",
+  "help.queue": "The agents of a team share its conversations. Each team has its own languages, hours and reply targets.",
   "help.workbin": "A shared folder holds snoozed conversations. Each agent also has a personal one.",
   "help.agent": "Everyone who signs in: agents, supervisors and admins.",
   "help.mail": "The mail server that sends invitations, replies to customers who have left, and transcripts.",

@@ -10,5 +10,5 @@ export default {
   manual: "Off",
   cell: "{label} of {name}: {value}",
   precedence:
-    "In the inbox, a channel’s reply target comes first, then the team’s, then the service’s. A tag can only shorten it. The first and later replies are those of live chats.",
+    "In the inbox, a channel’s reply target comes first, then the team’s, then the service’s. A tag can only shorten it. The times for first and later replies apply to live chats.",
 } as const;
