@@ -14,7 +14,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import launcher
-from harness import BINARY, Node, attach, channel, compose, having, parent_of, parse, text_of
+from harness import BINARY, Node, answer_of, attach, channel, compose, having, parent_of, parse
 from servers import MailServers
 
 ROUNDS = 4
@@ -172,10 +172,10 @@ class Drill:
         assert len(self.cluster.ask("records", lambda node: list(node.records()))) == len(self.names)
         copies, totals = collections.defaultdict(list), collections.Counter()
         for reply in map(parse, self.servers.files("customers")):
-            name = text_of(reply).split()[0]
+            name = answer_of(reply).split()[0]
             assert reply["Subject"] == f"Re: Grüße {name}" and reply["Delivered-To"] in people(name)
-            assert parent_of(reply) == self.parents[text_of(reply)]
-            copies[text_of(reply), reply["Delivered-To"]].append(reply["Message-ID"])
+            assert parent_of(reply) == self.parents[answer_of(reply)]
+            copies[answer_of(reply), reply["Delivered-To"]].append(reply["Message-ID"])
         concurrently(lambda name: self.wait(name, bool), self.names)
         for name in self.names:
             events, texts = self.events[name], [f"{name} {turn}" for turn in range(ROUNDS)]

@@ -112,8 +112,8 @@ def text_of(message):
 
 
 def answer_of(message):
-    """Its text above the quoted history."""
-    return re.split(r"\n\n.*\d UTC:\n>", text_of(message))[0]
+    """Its text above the reference and the quoted history."""
+    return re.split(r"\n\n(?:#\d\w{3}-\w{4}|.*\d UTC:\n>)", text_of(message))[0]
 
 
 def parent_of(message):

@@ -431,7 +431,7 @@ class AutomaticMail(unittest.TestCase):
         for number in range(1, 6):
             reply = customers.wait("loop", number)
             self.assertEqual(
-                (text_of(reply), reply["Auto-Submitted"]), ("Hello.\n\nWhat else?", "auto-replied")
+                (answer_of(reply), reply["Auto-Submitted"]), ("Hello.\n\nWhat else?", "auto-replied")
             )
             deliver(compose("loop", quoting("I am away", reply), parent=reply), mailbox="bot")
         session = node.session("loop")

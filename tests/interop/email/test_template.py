@@ -126,6 +126,8 @@ class Template(unittest.TestCase):
         html = html_of(sent)
         for expected in ("<strong>Ann</strong>", "#a33b20", "cid:logo@", "Where is &lt;my&gt; *blanket*?"):
             self.assertIn(expected, html)
+        reference = node.events(session, type="created")[0]["data"]["system.reference"]
+        self.assertTrue(f"#{reference}<" in html and f"\n\n#{reference}\n\n" in text_of(sent))
         self.assertEqual(re.findall(r'&amp;score=(\d)"', html), list("12345"))
         self.assertNotRegex(re.sub("<[^>]*>", "", html), r"https:|\*\*|difficult")
         self.assertEqual([it["Content-ID"] for it in sent.walk() if it["Content-ID"]], ["<logo@holdfast>"])

@@ -13,6 +13,7 @@ from harness import (
     PNG,
     Customers,
     Node,
+    answer_of,
     attach,
     channel,
     compose,
@@ -211,7 +212,7 @@ class Threads(unittest.TestCase):
         node.act(session, "messages", text="From a program")
         node.act(session, "messages", ann, text="From Ann")
         node.act(session, "messages", ben, text="From Ben")
-        self.assertEqual(text_of(received("authors", "From a program")), "From a program\n\nShop")
+        self.assertEqual(answer_of(received("authors", "From a program")), "From a program\n\nShop")
         for name in ("Ann", "Ben"):
             sent = received("authors", f"{name}, Shop")
             self.assertEqual(text_of(sent).split("\n\n")[:2], [f"From {name}", f"{name}, Shop"])
@@ -255,7 +256,7 @@ class Threads(unittest.TestCase):
             "two skipped", lambda: sum(len(node.events(it, reason="automatic_limit")) for it in threads) == 2
         )
         customers.wait("robot", 5)
-        self.assertEqual([text_of(it) for it in customers.emails("robot")], ["We have your email."] * 5)
+        self.assertEqual([answer_of(it) for it in customers.emails("robot")], ["We have your email."] * 5)
 
     def test_automatic_email_has_no_cc_and_the_rating_is_one_sentence(self):
         session = start(compose("rates", "Rate me", Cc="watcher@customer.test"), "polite")

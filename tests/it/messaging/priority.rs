@@ -66,8 +66,9 @@ async fn a_vip_is_first_with_her_tag_before_anyone_takes_her_and_her_thread_keep
     assert_eq!((&entry["tags"], &entry["agent"]), (&json!(["gold"]), &Value::Null));
     assert_eq!(ann.request("GET", "/v1/inbox?order=loud").send().await.status, 400);
 
-    let reference = status["data"]["system.reference"].as_str().expect("a reference");
-    assert_eq!(get(&harness, &format!("/v1/sessions/{second}")).await["data"]["system.reference"], reference);
+    let created = harness.events(&first).await.remove(0);
+    let reference = created["data"]["system.reference"].as_str().expect("a reference");
+    assert_eq!(harness.events(&second).await[0]["data"]["system.reference"], reference);
     until("the search", || async {
         let path = format!("/v1/records?q=%23{}", reference.to_lowercase());
         let found = harness.staff("GET", &path).send().await.text;

@@ -128,7 +128,7 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
         table::TEXTS.iter().enumerate().map(|(number, (_, text))| (format!("k{number:02}"), *text)).collect();
     let contact: Value =
         small.iter().map(|(key, text)| (key.clone(), json!(text))).collect::<serde_json::Map<_, _>>().into();
-    let data: Value = small
+    let mut data: Value = small
         .iter()
         .map(|(key, text)| (format!("customer.{key}"), json!(text)))
         .collect::<serde_json::Map<_, _>>()
@@ -151,6 +151,7 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
     let transcript = ann.request("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
     let events = transcript["events"].as_array().expect("events");
     let created = events.iter().find(|event| event["type"] == "created").expect("a `created` event");
+    data["system.reference"] = created["data"]["system.reference"].clone();
     assert_eq!((&created["contact"], &created["data"]), (&contact, &data));
     let texts: Vec<String> = small.iter().map(|(_, text)| table::normalized(text)).collect();
     let of = |kind: &str, field: &str| -> Vec<String> {

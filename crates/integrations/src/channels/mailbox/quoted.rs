@@ -56,8 +56,9 @@ impl Channels {
             let mut known = brand.as_ref().map(Brand::known_opening).unwrap_or_default();
             known.extend(known_texts(&page, &mailbox));
             known.extend(brand.iter().flat_map(|brand| brand.known_ending(reference.clone(), &history)));
-            // A rating's signature follows its links.
+            // A rating's signature and reference follow its links.
             known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
+            known.extend(reference);
             if let Ok(body) = &mut email.body {
                 body.compare_quote(&known, &email.headers);
             }
@@ -66,7 +67,7 @@ impl Channels {
         self.blocking(compare).await
     }
 
-    /// The template of a conversation's emails from this mailbox, or else of its resume emails, and their reference.
+    /// The template and the reference of a conversation's emails from this mailbox, or else of its resume emails.
     async fn brand_of(
         &self,
         session: SessionId,
