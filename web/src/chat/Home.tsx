@@ -6,7 +6,7 @@ import { subjectHash } from "../../client/src/index.ts";
 import type { ArticleShown, EarlierChat, ServiceShown } from "../api/index.ts";
 import { loadMarkdown, Text } from "../conversation/view.ts";
 import { day, language, time } from "../i18n/index.ts";
-import { Button, DownIcon, RightIcon, SearchIcon, SendIcon } from "../ui/index.tsx";
+import { BubbleIcon, Button, DownIcon, RightIcon, SearchIcon } from "../ui/index.tsx";
 import { asked } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { t } from "./i18n.ts";
@@ -70,7 +70,7 @@ export function Home({ chat, hasSearch, hidden }: { chat: Chat; hasSearch: boole
         )}
         {text ? <Articles text={text} /> : earlier.value.length > 0 && <EarlierChats chat={chat} />}
       </div>
-      <Button primary id="write" icon={SendIcon} onClick={write}>
+      <Button primary id="write" icon={BubbleIcon} onClick={write}>
         {t("home.write")}
       </Button>
     </div>
