@@ -70,7 +70,7 @@ test("anonymous visitors", async ({ startNode, person }) => {
     assert.ok((await labels.allTextContents()).includes(await ann.page.locator(".sheet > header h2").textContent()));
   });
   await test.step("a language without a translation is reported as it is, and runs right to left", async () => {
-    await expect(ann.page.locator(".side")).toContainText("Hebrew");
+    await expect(ann.page.locator(".side select :checked")).toContainText("Hebrew");
     for (const log of [visitor.log(), ann.log()]) {
       const [first, last] = await log.locator(".text", { hasText: HEBREW }).evaluate(lastLineEdges);
       assert.ok(last < first, "the question mark ends the line on the left");

@@ -100,7 +100,7 @@ test("an HTML email is one card, and runs and loads nothing", async ({ startNode
   await expect(body.getByRole("cell", { name: "Floor lamp" })).toHaveCSS("color", "rgb(192, 0, 0)");
   await expect(body.getByRole("row", { name: "Spare shade" })).toHaveCSS("text-decoration-line", "line-through");
   await expect(body.locator("img")).toHaveJSProperty("naturalWidth", 1);
-  await expect(page.locator(".sheet .subject")).toHaveText(SUBJECT);
+  await expect(page.locator(".sheet .subject .topic")).toHaveText(SUBJECT);
   await expect(card).toContainText(/cora@customer.test.*Cc: max@customer.test.*order-2291.pdf/);
   await expect(sue.log()).not.toContainText(/joined|Left a message/);
   await expect(body).not.toContainText("wrote:");

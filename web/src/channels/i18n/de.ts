@@ -99,7 +99,6 @@ const de: ChannelTexts = {
   "new.channel": "Kanal",
   "new.phone": "Telefonnummer",
   "email.to": "An: {address}",
-  "email.subject": "Betreff: {subject}",
   "email.cc": "Empfänger in Kopie erhalten Ihre Antwort nicht: {addresses}",
   "email.unverified": "Absender nicht bestätigt: Jemand anderes könnte diese Adresse verwendet haben.",
   "email.forwardUndone": "Ihr Entwurf steht wieder unter „Per E-Mail weiterleiten“.",

@@ -95,7 +95,6 @@ const en = {
   "new.channel": "Channel",
   "new.phone": "Phone number",
   "email.to": "To: {address}",
-  "email.subject": "Subject: {subject}",
   "email.cc": "Cc recipients will not get your reply: {addresses}",
   "email.unverified": "Unverified sender: someone else may have used this address.",
   "email.forwardUndone": "Your draft is back under Forward by email.",

@@ -89,7 +89,7 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
           isBusy={busy.value}
         >
           {hasCc && (
-            <EmailHeader model={model} channel={details ?? null} data={data}>
+            <EmailHeader channel={details ?? null} data={data}>
               <Recipients draft={draft} channel={mailbox} data={data} isSending={busy.value} />
             </EmailHeader>
           )}

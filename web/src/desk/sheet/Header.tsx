@@ -14,7 +14,7 @@ import { tInbox } from "../inbox/i18n.ts";
 import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { isServing } from "../state/facts.ts";
+import { isServing, REFERENCE } from "../state/facts.ts";
 import { isNarrow } from "../state/view.ts";
 import { Assign } from "./Assign.tsx";
 import { Complete } from "./Finish.tsx";
@@ -33,12 +33,23 @@ export function Back({ desk }: { desk: Desk }) {
   );
 }
 
+export const hasSubject = (one: Conversation): boolean => viewOf(one.model).value.isEmail && !!one.facts.value.data[SUBJECT];
+
+export function Reference({ one }: { one: Conversation }) {
+  const reference = one.facts.value.data[REFERENCE];
+  if (!reference) return null;
+  return (
+    <bdi class="reference soft" title={tDesk("sheet.reference")}>
+      {reference}
+    </bdi>
+  );
+}
+
 export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation; onPerson: () => void }) {
   const { phase, invitedAs, inbox, isClosed, data } = one.facts.value;
   const serves = isServing(one.facts.value);
   const { value: events } = one.model.events;
   const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
-  const hasSubject = viewOf(one.model).value.isEmail && !!data[SUBJECT];
   const isForward = events[0]?.type === "created" && !!events[0].forwarded_from;
   const forward = {
     name: "",
@@ -58,16 +69,19 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
         <h2 class="cut" dir="auto" tabIndex={-1} ref={name}>
           {one.name}
         </h2>
-        {!hasSubject && (
+        {!hasSubject(one) && (
           <p class="topic cut" dir="auto" title={topic}>
             {topic}
           </p>
         )}
       </div>
-      {hasSubject && (
-        <p class="topic subject" dir="auto" title={topic}>
-          {topic}
-        </p>
+      {hasSubject(one) && (
+        <div class="subject">
+          <p class="topic grow" dir="auto" title={topic}>
+            {topic}
+          </p>
+          <Reference one={one} />
+        </div>
       )}
       <div class="actions">
         {serves && !inbox && (

@@ -31,11 +31,11 @@ import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { isOverdue, isServing, isWithBot, REFERENCE } from "../state/facts.ts";
+import { isOverdue, isServing, isWithBot } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
-import { Header } from "./Header.tsx";
+import { Header, hasSubject, Reference } from "./Header.tsx";
 import { Past } from "./Past.tsx";
 import { Write } from "./Write.tsx";
 
@@ -115,11 +115,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
         <ConversationTags desk={desk} one={one} />
         <span class="grow" />
         {replyDue && <span class="soft">{tDesk("sheet.replyDue", { due: dayAndTime(replyDue) })}</span>}
-        {data[REFERENCE] && (
-          <bdi class="reference soft" title={tDesk("sheet.reference")}>
-            {data[REFERENCE]}
-          </bdi>
-        )}
+        {!hasSubject(one) && <Reference one={one} />}
       </div>
       {q && <Matches one={one} q={q} />}
       {thread && <Thread one={one} thread={thread} />}

@@ -190,7 +190,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               )}
             </div>
             {!isWhisper && (
-              <EmailHeader model={one.model} channel={channel} data={one.facts.value.data}>
+              <EmailHeader channel={channel} data={one.facts.value.data}>
                 {channel?.cc && <ReplyRecipients one={one} />}
               </EmailHeader>
             )}
