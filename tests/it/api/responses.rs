@@ -40,7 +40,7 @@ async fn a_changed_response_reaches_every_desk_without_a_new_configuration_versi
     let first = found().await;
     assert_eq!(
         first["responses"],
-        json!([{"name": "refund", "shortcut": "ref", "text": "Guten Tag Zoë, Ihr Geld kommt."}])
+        json!([{"name": "refund", "shortcut": "ref", "language": "de", "text": "Guten Tag Zoë, Ihr Geld kommt."}])
     );
     assert_eq!(put("\"1\"", &FIRST.replace("kommt", "ist da")).await.good()["version"], 2);
     let changed = || async {

@@ -84,7 +84,7 @@ async fn imported_html_leaves_only_its_visible_text() {
 #[tokio::test]
 async fn a_brand_never_offers_the_articles_of_another() {
     let node = start("[service.lumo]\nunit = 'demo'\nqueue = 'support'\nanswer_bot = true").await;
-    let lamp = "Can I exchange a lamp?";
+    let lamp = "Exchange lamps";
     let article = json!({"title": "Lumo lamps", "text": "Lumo exchanges lamps.", "questions": [lamp]});
     let for_service = |name: &str| {
         let mut article = article.clone();
@@ -99,13 +99,9 @@ async fn a_brand_never_offers_the_articles_of_another() {
     import(&node, &files(&[("lamps.json", &file.to_string())], false)).await.good();
 
     let own = Customer::create_with(&node, &json!({"service": "lumo", "text": lamp})).await;
-    await_text(&own, "Lumo exchanges all lamps").await;
+    await_text(&own, "1. Lumo lamps").await;
     let other = chat(&node, lamp).await;
-    other.send("m", QUESTION).await.good();
+    await_text(&other, "more detail").await;
     let found = post(&node, &other, "assist/articles", json!({"query": lamp})).await.good();
-    until("the bot's answers", || async {
-        (other.events().await.iter().filter(|it| it["text"].is_string()).count() > 3).then_some(())
-    })
-    .await;
     assert!(!format!("{found}{}", everything_seen(&other).await).contains("Lumo"));
 }

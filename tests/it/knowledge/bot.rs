@@ -40,7 +40,8 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
         ("zebra", "more detail", "giraffe"),
         ("zebra", "more detail", "Talk to a person"),
     ] {
-        let customer = chat(&node, first).await;
+        let body = json!({"service": "help", "text": first, "data": {"customer.language": "en"}});
+        let customer = Customer::create_with(&node, &body).await;
         await_text(&customer, reply).await;
         customer.send("m", second).await.good();
         await_text(&customer, QUEUED).await;

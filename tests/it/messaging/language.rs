@@ -53,10 +53,11 @@ async fn each_brand_has_its_own_sender_and_signature() {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let url = |scheme: &str| format!("{scheme} = '{scheme}://127.0.0.1:{}?tls=none'", smtp.port);
     let mut tables = format!("{}[mail]\n{}\nfrom = 'help@nordhaus.test'\n", center(), url("smtp"));
+    tables += "[hours.never]\nzone = 'UTC'\nopen = []\n";
     for brand in ["nordhaus", "lumo"] {
         tables += &format!(
             "[service.{brand}]\ntitle = '{brand}'\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\n\
-             timers = {{ absent_after = '1s', leave_after = '2s' }}\n\
+             hours = 'never'\ntimers = {{ absent_after = '1s', leave_after = '2s' }}\n\
              [channel.{brand}]\nkind = 'email'\nservice = '{brand}'\nfrom = 'help@{brand}.test'\n{}\n{}\n\
              imap_password = 'secret'\nsince = '2020-01-01'\nsignature = 'Team {brand}'\n",
             url("imap"),
@@ -78,7 +79,9 @@ async fn each_brand_has_its_own_sender_and_signature() {
 
     let body = json!({"service": "lumo", "text": GERMAN, "contact": {"email": "cleo@example.com"}});
     let session = Customer::create_with(&node, &body).await.session;
-    super::push::wait_for(&node, &session, "away", 1).await;
+    for kind in ["inbox_changed", "away"] {
+        super::push::wait_for(&node, &session, kind, 1).await;
+    }
     let reply = ann.request("POST", &format!("/v1/sessions/{session}/messages"));
     reply.json(&json!({"text": "Morgen"})).send().await.good();
     let raw = smtp.first_message().await;

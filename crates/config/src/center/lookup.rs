@@ -109,31 +109,37 @@ impl Center {
         self.configured_channels().any(|(_, channel)| channel.mailbox().is_some())
     }
 
-    /// What sends the emails to a service's web customers: its own mailbox, else `[mail]`, else the
-    /// mailbox that receives their replies.
+    /// What sends the emails to a service's web customers: `[mail]`, or else the mailbox that receives their
+    /// replies. The service's own mailbox comes first if `[mail]` has another address, such as another brand's.
     #[must_use]
     pub fn web_mail(&self, service: &Service) -> Option<&Mail> {
         let channel = self.web_mailbox(service).and_then(|name| self.channels.get(name));
-        let is_own =
-            channel.and_then(|it| self.services.get(&it.service)).is_some_and(|it| std::ptr::eq(it, service));
-        let of_mailbox = channel.and_then(|it| it.mailbox()).map(|mailbox| &mailbox.mail);
-        of_mailbox.filter(|_| is_own).or(self.mail.as_ref()).or(of_mailbox)
+        let Some((channel, mailbox)) = channel.and_then(|it| Some((it, it.mailbox()?))) else {
+            return self.mail.as_ref();
+        };
+        let is_own = self.services.get(&channel.service).is_some_and(|own| std::ptr::eq(own, service));
+        let mail = self.mail.as_ref().filter(|_| !is_own || self.is_mail_sender(mailbox.address()));
+        Some(mail.unwrap_or(&mailbox.mail))
+    }
+
+    fn is_mail_sender(&self, address: &str) -> bool {
+        let sender = self.mail.as_ref().map(|mail| holdfast_text::email::unwrapped(&mail.from));
+        sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address))
     }
 
     /// The channel that receives their replies: the one that the service names, its own, the one with the
     /// address of `[mail]`, or else one of the unit.
     #[must_use]
     pub fn web_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
-        let sender = self.mail.as_ref().map(|mail| holdfast_text::email::unwrapped(&mail.from));
         let ranked = self.configured_channels().filter_map(|(name, channel)| {
             let (address, own) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
             let reasons = [
                 service.asynchronous.email_channel.as_ref() == Some(name),
                 std::ptr::eq(own, service),
-                sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address)),
+                self.is_mail_sender(address),
                 own.unit == service.unit,
             ];
-            Some((reasons.iter().position(|holds| *holds)?, name.as_str()))
+            reasons.contains(&true).then_some((std::cmp::Reverse(reasons), name.as_str()))
         });
         ranked.min().map(|(_, name)| name)
     }
