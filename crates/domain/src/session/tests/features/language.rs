@@ -130,7 +130,7 @@ fn a_rule_waits_for_the_language_of_the_contact() {
 
 #[test]
 fn a_rule_chooses_the_first_queue_of_a_live_chat() {
-    let flow = || with("flow.main = [{ step = 'agent', queue = 'support' }]");
+    let flow = || with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]");
     for play in [Play::new(), flow()] {
         assert_eq!(queues(&start(routing(play), FRENCH)), ["billing"]);
     }
@@ -138,7 +138,7 @@ fn a_rule_chooses_the_first_queue_of_a_live_chat() {
 
 #[test]
 fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
-    for play in [Play::new(), with("flow.main = [{ step = 'agent', queue = 'support' }]")] {
+    for play in [Play::new(), with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
         let mut play = start(routing(play), "ok");
         let (_, since) = play.session.waits_since().unwrap();
         play.pass(play.now.plus(5_000));
@@ -154,7 +154,8 @@ fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
 
 #[test]
 fn a_flow_condition_matches_every_region() {
-    let flow = r#"flow.main = [
+    let flow = r#"[flow]
+    main = [
       { step = "france", if = "speaks('fr')", queue = "billing" },
       { step = "others", queue = "support" },
     ]"#;
