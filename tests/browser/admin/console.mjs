@@ -90,9 +90,8 @@ async function createEachKind(ann, cluster) {
   await ann.field("URL").fill(`${hook}/archive`);
   await ann.press("Generate");
   await ann.field("Events 1").fill("closed");
-  await ann.create("Channels", "Partner", "Custom (open API)");
+  await ann.create("Channels", "Partner", "Custom (open API)", "Invoices");
   await ann.field("Public URL").fill(cluster.nodes[0].public);
-  await ann.field("Service").selectOption("invoices");
   await ann.field("URL").fill(`${hook}/partner`);
   await ann.field("Secret").fill(`whsec_${SIGNING_SECRET}`);
   await ann.create("Sign-in providers", "Company");

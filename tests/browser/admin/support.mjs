@@ -45,11 +45,12 @@ export class Admin extends Agent {
     await this.form();
   }
 
-  /** Adds an entry to the draft, and opens it. Flows and channels start from a `tile`. */
-  async create(section, name, tile = "New") {
+  /** Adds an entry to the draft, and opens it. Flows and channels start from a `tile`, and a channel joins `service`. */
+  async create(section, name, tile = "New", service = undefined) {
     await this.go(section);
     await this.press(tile);
     await this.page.getByRole("dialog").getByRole("textbox").fill(name);
+    if (service) await this.page.getByRole("dialog").getByLabel("Service").selectOption(service);
     await this.press("Continue");
     await this.form();
   }

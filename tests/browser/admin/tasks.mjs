@@ -171,7 +171,7 @@ export async function whatsApp(ann, node, { url, control }) {
   await shows("The channel works.");
   assert.ok((await control("phones/whatsapp/1")).messages.some(({ text }) => text.includes("your test message")));
   await ann.checkpoint("channel-test");
-  await ann.create("Channels", "Mailbox", "Email");
+  await ann.create("Channels", "Mailbox", "Email", "Plum Bikes");
   await ann.checkpoint("channel-email");
   await ann.press("Discard");
   await ann.press("Discard all edits?");

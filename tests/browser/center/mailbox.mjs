@@ -23,7 +23,7 @@ test("a mailbox is set up in the console", async ({ startNode, person }) => {
     env,
   );
   const sue = await Admin.open(await person(), node.staff, "sue");
-  await sue.create("Channels", "Help", "Email");
+  await sue.create("Channels", "Help", "Email", "Mail");
   await sue.field("Sender").fill("Shop <help@shop.test>");
   // These drafts are only validated, so nothing connects to the providers.
   const presets = { gmail: ["Password"], microsoft: ["Directory (tenant) ID", "OAuth client ID", "OAuth client secret"] };

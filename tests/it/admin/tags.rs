@@ -34,7 +34,7 @@ async fn a_supervisor_creates_a_tag_for_their_units_and_nothing_else() {
     let stored = admin(&node, "GET", "/v1/admin/config/tag/outage-2").send().await.good();
     assert_eq!(stored["values"], json!({"title": "Outage", "priority": 10, "units": ["bikes"]}));
     let entries = audit_entries(&node, "action=config_change").await;
-    assert_eq!((&entries[0]["actor"], &entries[0]["object"]), (&json!("kim"), &json!("tag:outage-2")));
+    assert_eq!([&entries[0]["actor"], &entries[0]["object"]], ["agent:kim", "tag:outage-2"]);
 
     for (tag, field) in [
         (json!({"title": "outage", "priority": 1}), "title"),
