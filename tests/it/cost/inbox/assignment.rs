@@ -210,17 +210,18 @@ async fn each_of_1000_conversations_is_assigned_once_through_an_eviction() {
 async fn assign_through_eviction(count: usize) {
     let mut team = Team::start(13, |center| center.replace("assign_up_to = 5", "assign_up_to = 100")).await;
     let sessions = team.receive(0..count).await;
+    team.work(120).await;
     let agents: Vec<_> = (2..13).map(|number| format!("a{number}")).collect();
     team.arrive(&agents.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let cluster = &team.cluster;
-    // Slow reads keep the assignments of the first pass in flight.
+    // The conversations are dormant, so slow reads keep their assignments in flight.
     cluster.store.delay_reads(Some(round_trip));
     while team.assignments(&sessions[0]).await == 0 {
         cluster.pass(20).await;
     }
     cluster.evict_node_of_jobs().await;
     cluster.store.delay_reads(None);
-    assert_eq!(team.assignments(&sessions[255]).await, 0, "the pass was interrupted");
+    assert_eq!(team.assignments(&sessions[count - 1]).await, 0, "the job was interrupted");
     team.work(40).await;
     for session in &sessions {
         assert_eq!(team.assignments(session).await, 1, "{session}");
