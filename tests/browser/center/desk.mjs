@@ -86,7 +86,7 @@ const TESTS = {
     await ben.button("Invite").click();
     await ben
       .dialog()
-      .getByRole("radio", { name: /^Payments Queue/ })
+      .getByRole("radio", { name: /^Payments Team/ })
       .check();
     await ben.button("Invite", ben.dialog()).click();
     await ben.page.getByRole("button", { name: /^Cancel the invitation to .?Payments/ }).click();
