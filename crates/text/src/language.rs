@@ -63,7 +63,7 @@ mod tests {
     fn a_sentence_decides_and_a_scrap_does_not() {
         for (text, language) in [
             ("Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.", Some("de")),
-            ("Bonjour, je n'ai toujours pas reçu ma commande, pouvez-vous m'aider ?", Some("fr")),
+            ("Je suis déçue parce que le colis que vous avez envoyé est cassé.", Some("fr")),
             ("注文した商品がまだ届いていません。", Some("ja")),
             ("ok", None),
             ("👍🎉👍🎉👍🎉👍🎉👍🎉👍🎉", None),

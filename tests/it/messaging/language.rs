@@ -56,8 +56,8 @@ async fn each_brand_has_its_own_sender_and_signature() {
     tables += "[hours.never]\nzone = 'UTC'\nopen = []\n";
     for brand in ["nordhaus", "lumo"] {
         tables += &format!(
-            "[service.{brand}]\ntitle = '{brand}'\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\n\
-             hours = 'never'\ntimers = {{ absent_after = '1s', leave_after = '2s' }}\n\
+            "[service.{brand}]\ntitle = '{brand}'\nunit = 'demo'\nqueue = 'support'\ninbox = true\n\
+             leave_message = true\nhours = 'never'\ntimers = {{ absent_after = '1s', leave_after = '2s' }}\n\
              [channel.{brand}]\nkind = 'email'\nservice = '{brand}'\nfrom = 'help@{brand}.test'\n{}\n{}\n\
              imap_password = 'secret'\nsince = '2020-01-01'\nsignature = 'Team {brand}'\n",
             url("imap"),
@@ -83,7 +83,7 @@ async fn each_brand_has_its_own_sender_and_signature() {
         super::push::wait_for(&node, &session, kind, 1).await;
     }
     let reply = ann.request("POST", &format!("/v1/sessions/{session}/messages"));
-    reply.json(&json!({"text": "Morgen"})).send().await.good();
+    reply.json(&json!({"text": "Am 3.5"})).send().await.good();
     let raw = smtp.first_message().await;
     let email = Email::parse(&raw);
     assert!(email.header("From").contains("help@lumo.test") && !raw.contains("nordhaus"), "{raw}");

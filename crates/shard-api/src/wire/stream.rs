@@ -35,7 +35,6 @@ pub enum Open {
 #[rustfmt::skip]
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 #[peer(tag = 1)]
-#[expect(clippy::large_enum_variant, reason = "nearly every message is a `Submit`")]
 pub enum ToOwner {
     /// [`crate::SessionRouter::submit`], as the principal that opened the stream.
     #[peer(1)]

@@ -12,7 +12,7 @@ pub(super) const IDLE_CLOSE_AFTER: u64 = 6 * DAY;
 /// Asynchronous chat. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Asynchronous {
-    /// Keeps conversations open while the customer is away, and lets agents snooze them. `idle_alert_after` and
+    /// Keeps conversations open while the customer is away, and allows snoozing. `idle_alert_after` and
     /// `idle_close_after` then default to 24 hours and 6 days.
     #[key(Flag, name = "async", group = Asynchronous)]
     pub enabled: bool,
@@ -38,7 +38,7 @@ pub struct Asynchronous {
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
     /// The mailbox for replies to this service's emails, which also sends them without `[mail]`. By default
-    /// the service's own, the one with that table's address, or one of the unit.
+    /// its own, the one with that table's address, or the unit's.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }

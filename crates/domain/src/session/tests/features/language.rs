@@ -11,7 +11,7 @@ use crate::session::tests::flows::with;
 use crate::session::tests::play::{Play, replay, session_init};
 
 const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.";
-const FRENCH: &str = "Bonjour, je n'ai toujours pas reçu ma commande, pouvez-vous m'aider ?";
+const FRENCH: &str = "Je suis déçue parce que le colis que vous avez envoyé est cassé.";
 const FINNISH: &str = "Hyvää päivää, tilaukseni ei ole vieläkään saapunut, voisitteko auttaa minua?";
 const RULES: &str = r#"
 unit.main.title = "Main"
