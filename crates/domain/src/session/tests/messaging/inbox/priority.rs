@@ -38,7 +38,7 @@ fn identify_vip(play: &mut Play, verified: bool) {
         covers: play.session.pending_identification().unwrap_or(Seq(0)),
         ..Identified::unlinked(play.session.id(), Seq(0))
     };
-    play.ask(Actor::System, Act::Identified(result));
+    play.ask(Actor::System, Act::Identified(result.into()));
 }
 
 fn tag(play: &mut Play, add: &[&str], remove: &[&str]) {
