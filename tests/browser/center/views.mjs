@@ -34,10 +34,10 @@ function pushAndTap(payload) {
 
 const STEPS = {
   async "a shared view finds a tag beyond the first page"({ ann, sue, api, last }) {
-    await api.call("POST", `sessions/${last.session}/tags`, { add: ["callback"] });
+    await api.call("POST", `sessions/${last.session}/tags`, { add: ["wholesale"] });
     await sue.view("Open");
     await sue.button("Filter").click();
-    await sue.page.getByLabel("Tag", { exact: true }).selectOption("Callback");
+    await sue.page.getByLabel("Tag", { exact: true }).selectOption("Wholesale");
     await sue.page.keyboard.press("Escape");
     await sue.button("Save view").click();
     await sue.dialog().getByLabel("Name").fill("Our <VIPs> & more");
@@ -100,7 +100,7 @@ test("saved views and the inbox on a phone", async ({ startNode, person }) => {
   ];
   const { version } = await api.call("GET", "admin/config");
   await api.call("POST", "admin/config/changes", { edits }, { "If-Match": String(version) });
-  await api.call("POST", "tags", { title: "Callback" });
+  await api.call("POST", "tags", { title: "Wholesale" });
   const phone = await person(PHONE);
   const keys = { p256dh: createECDH("prime256v1").generateKeys("base64url"), auth: randomBytes(16).toString("base64url") };
   await phone.context().addInitScript(stubPush, { endpoint: service.href, keys });
