@@ -130,7 +130,7 @@ test("the email editor", async ({ startNode, person }) => {
     await dialog.getByLabel("To", { exact: true }).fill("max@customer.test");
     await dialog.getByLabel("Subject").fill("Your invoice");
     await ann.button("Signature", dialog).click();
-    await dialog.getByLabel("Your signature, for all").fill("**Ann** at the shop");
+    await dialog.getByLabel("Your signature for this mailbox").fill("**Ann** at the shop");
     await ann.button("Save", dialog).click();
     await dialog.getByRole("checkbox", { name: "Signature" }).waitFor();
     await text.fill("/sorry");

@@ -11,6 +11,8 @@ const de: ContactTexts = {
   notRouted: "Die Kontaktdaten sind ausgeblendet, weil Ihnen dieses Gespräch nicht zugeteilt wurde.",
   summaryOnly: "Verlauf und Notizen sehen Sie, während Sie ein Gespräch dieses Kontakts bearbeiten.",
 
+  "language.inferred": "{name} (automatisch)",
+  "language.unknown": "Automatisch",
   "field.identity": "Anmeldung",
   "field.channel": "Adresse",
   "field.customer": "Kundennr.",

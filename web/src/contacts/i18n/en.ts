@@ -9,6 +9,8 @@ const en = {
   notRouted: "Contact details are hidden, because this conversation was not routed to you.",
   summaryOnly: "You can see a contact's history and notes while you handle one of their conversations.",
 
+  "language.inferred": "{name} (automatic)",
+  "language.unknown": "Automatic",
   "field.identity": "Login",
   "field.channel": "Address",
   "field.customer": "Customer no.",

@@ -15,7 +15,8 @@ import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
-import { isVerified, isWithBot } from "../state/facts.ts";
+import { isVerified } from "../state/customer.ts";
+import { isWithBot } from "../state/facts.ts";
 import { explain } from "./requests.ts";
 
 const ID_LENGTH_MAX = 64;

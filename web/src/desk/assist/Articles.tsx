@@ -10,7 +10,7 @@ import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText, useResource } from "../../staff/requests.ts";
 import { Button, EyeOffIcon } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
-import { languageOf } from "../state/facts.ts";
+import { languageOf } from "../state/customer.ts";
 import { tAssist as t } from "./i18n.ts";
 import { insert } from "./state.ts";
 

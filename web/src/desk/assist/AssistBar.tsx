@@ -7,7 +7,7 @@ import { problemText } from "../../staff/requests.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
 import { LanguageSelect } from "../side/Language.tsx";
 import type { Conversation } from "../state/conversation.ts";
-import { languageOf } from "../state/facts.ts";
+import { languageOf } from "../state/customer.ts";
 import { Article } from "./Articles.tsx";
 import { tAssist as t } from "./i18n.ts";
 import { draftReply, explain, insert, queued, type Suggestion, stateOf, summarize, translate } from "./state.ts";

@@ -17,8 +17,7 @@ const de: DeskTexts = {
   "own.menu": "Status wählen",
   "away.go": "Abwesend bis …",
   "away.title": "Abwesenheit",
-  "away.hint":
-    "Ihre Gespräche bleiben Ihnen zugewiesen. Bis zu Ihrer Rückkehr sehen Ihre Kollegen sofort, welche eine Antwort brauchen.",
+  "away.hint": "Sie behalten Ihre Gespräche. Bis zu Ihrer Rückkehr sehen Ihre Kollegen sofort, welche eine Antwort brauchen.",
   "away.day": "Erster Tag nach der Rückkehr",
   "away.save": "Speichern",
   "away.end": "Ich bin zurück",
@@ -114,8 +113,6 @@ const de: DeskTexts = {
   "person.proved": "Geprüft: angemeldet als {identity}",
   "person.said": "Nur gesagt, nicht geprüft",
   "language.title": "Sprache",
-  "language.inferred": "{name} (automatisch)",
-  "language.unknown": "Automatisch",
   "sheet.reference": "Referenznummer",
   "past.title": "Früher: {service}, {day}",
   "past.back": "Zurück zu jetzt",

@@ -111,8 +111,6 @@ const en = {
   "person.proved": "Verified: {identity}",
   "person.said": "Unverified",
   "language.title": "Language",
-  "language.inferred": "{name} (automatic)",
-  "language.unknown": "Automatic",
   "sheet.reference": "Reference number",
   "past.title": "Previous conversation: {service}, {day}",
   "past.back": "Back to current conversation",

@@ -1,11 +1,12 @@
 /** The customer's language, which texts, responses and articles follow. */
 
 import { useMemo } from "preact/hooks";
+import { tContact } from "../../contacts/i18n.ts";
 import { Fact } from "../../contacts/index.ts";
 import { CUSTOMER_LANGUAGES, language, languageName } from "../../i18n/index.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { inferredLanguage, LANGUAGE, languageOf } from "../state/facts.ts";
+import { inferredLanguage, LANGUAGE, languageOf } from "../state/customer.ts";
 
 const MORE_LANGUAGES = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
 
@@ -23,7 +24,7 @@ export function Language({ one }: { one: Conversation }) {
     <Fact label={label}>
       <LanguageSelect
         label={label}
-        none={inferred ? tDesk("language.inferred", { name: languageName(inferred) }) : tDesk("language.unknown")}
+        none={inferred ? tContact("language.inferred", { name: languageName(inferred) }) : tContact("language.unknown")}
         chosen={data?.[LANGUAGE] ?? ""}
         onChoose={(code) => one.request({ op: "data", ...(code ? { set: { [LANGUAGE]: code } } : { remove: [LANGUAGE] }) })}
       />

@@ -6,7 +6,8 @@ import { tint } from "../../staff/parts/tint.ts";
 import { Avatar, UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { type Facts, isVerified } from "../state/facts.ts";
+import { isVerified } from "../state/customer.ts";
+import type { Facts } from "../state/facts.ts";
 
 export function Person({ one }: { one: Conversation }) {
   const { nick, contact, data } = one.facts.value;

@@ -15,9 +15,6 @@ import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
  */
 export type Phase = "taking" | "open" | "wrap-up" | "done" | "reading";
 
-export const LANGUAGE = "customer.language";
-export const REFERENCE = "system.reference";
-
 export interface Here extends Party {
   away?: boolean;
 }
@@ -108,15 +105,6 @@ export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => pha
 export const isWithBot = ({ inbox, isClosed }: Facts): boolean => inbox?.why === "with_bot" && !isClosed;
 
 export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
-
-/** The language of texts for the customer, in the server's order of sources. Empty if it is unknown. */
-export const languageOf = (facts: Facts): string => facts.data[LANGUAGE] || inferredLanguage(facts);
-
-/** The language that applies unless somebody chooses one. */
-export const inferredLanguage = ({ data, contact }: Facts): string =>
-  contact["language"] || data["system.language"] || data["system.locale"] || "";
-
-export const isVerified = ({ identity, link }: Facts): boolean => identity !== "" || !!link?.verified;
 
 export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";
 

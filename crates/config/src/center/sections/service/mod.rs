@@ -128,8 +128,8 @@ pub struct Service {
     /// The reply deadlines, unless the queue overrides them.
     #[key(flatten)]
     pub deadlines: ReplyDeadlines,
-    /// Time for a reply in the inbox, in opening hours. After half of it the whole team sees the conversation.
-    /// By default 8 hours, or 1 hour on messengers and SMS. A queue's or channel's value overrides it.
+    /// Time for an inbox reply, in opening hours; after half of it, colleagues see the conversation. By default
+    /// 8 hours, or 1 hour on messengers and SMS.
     #[key(DEADLINE, group = Deadlines)]
     pub reply_target: Option<u64>,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.
