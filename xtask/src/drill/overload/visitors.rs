@@ -87,9 +87,10 @@ impl<'a> Visitor<'a> {
             match self.exchange(&request) {
                 Ok((200..300, body)) => return Ok(Some(body)),
                 Ok((503, body)) if may_leave && attempt == 0 && body.contains("\"busy\"") => return Ok(None),
-                Ok((503, _)) => {}
+                Ok((503, body)) if body.contains("\"busy\"") => {}
+                // A slow or isolated node sends its clients elsewhere.
+                Ok((503, _)) | Err(_) => (self.node, self.stream) = (self.node + 1, None),
                 Ok((status, body)) => bail!("{line} failed with {status}: {body}"),
-                Err(_) => self.node += 1,
             }
             pause(RETRY_PAUSE);
         }
