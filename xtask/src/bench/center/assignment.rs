@@ -123,15 +123,16 @@ impl Run<'_> {
         sessions: &[String],
     ) -> anyhow::Result<f64> {
         let pace = (now(), COMPLETE_EVERY, now() + ROUND + self.phase);
+        let complete = move || {
+            let staff = Client::with_timeouts(server.staff, TIMEOUTS);
+            let conclude = |session: &String| {
+                let path = format!("/v1/sessions/{session}/conclude");
+                call(&staff, &path, Some(key), Some(json!({"dismiss": true}))).map(drop)
+            };
+            repeat(desks, pace, |step| sessions.get(step).map_or(Ok(()), conclude))
+        };
         std::thread::scope(|scope| {
-            scope.spawn(move || {
-                let staff = Client::with_timeouts(server.staff, TIMEOUTS);
-                repeat(desks, pace, |step| {
-                    let Some(session) = sessions.get(step) else { return Ok(()) };
-                    let path = format!("/v1/sessions/{session}/conclude");
-                    call(&staff, &path, Some(key), Some(json!({"dismiss": true}))).map(drop)
-                })
-            });
+            scope.spawn(complete);
             pause(ROUND);
             cores(server, self.phase)
         })
