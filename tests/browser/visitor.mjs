@@ -124,10 +124,10 @@ test("a visitor whom an overloaded node rejects", async ({ startNode, person }) 
   const busy = { status: 503, headers: { "Retry-After": "1" }, json: { status: 503, code: "busy" } };
   await page.route("**/v1/sessions", (route) => route.fulfill(busy));
   const asking = ask(page, node, "Where is my order?");
-  await expect(page.getByText("We are very busy right now.")).toBeVisible();
+  await expect(page.locator("#trouble.trouble")).toContainText("We are very busy right now.");
   await expect(page.getByLabel("Your question")).toHaveValue("Where is my order?");
   await look(page, "visitor-busy");
   await page.unroute("**/v1/sessions");
   await expect((await asking).log().getByText("Where is my order?")).toHaveCount(1);
-  await expect(page.getByText("We are very busy right now.")).toBeHidden();
+  await expect(page.getByText("We are very busy right now.").filter({ visible: true })).toHaveCount(0);
 });

@@ -81,6 +81,7 @@ export function Form({ chat, service, hidden }: FormProps) {
   const troubles = useSignal<Troubles>({});
   const fields = fieldsOf(service).filter((field) => !isKnown(field));
   const isBusy = chat.view.value === "starting";
+  const notice = chat.line.value === "busy" ? t("line.busy") : chat.trouble.value;
 
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -122,8 +123,8 @@ export function Form({ chat, service, hidden }: FormProps) {
       {fields.map((field) => (
         <AskedField key={field.name} field={field} trouble={troubles.value[field.name]} />
       ))}
-      <p id="trouble" class={chat.trouble.value ? "trouble" : "unseen"} role="alert">
-        {chat.trouble.value || Object.values(troubles.value)[0]}
+      <p id="trouble" class={notice ? "trouble" : "unseen"} role="alert">
+        {notice || Object.values(troubles.value)[0]}
       </p>
       <Button type="submit" primary aria-disabled={isBusy}>
         {t(isBusy ? "line.connecting" : takesMessage(service) ? "form.send" : "form.start")}
