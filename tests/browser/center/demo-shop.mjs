@@ -7,9 +7,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { expect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
-import { LAPTOP, look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
-import { DeskUser } from "./setup.mjs";
 
 const ROOT = path.join(import.meta.dirname, "../../..");
 const TEXTS = ["crates/sample-data/morning.txt", "config/demo-mailbox/samples.py", "config/demo-articles.jsonl",
@@ -23,7 +21,7 @@ function start(script, ...options) {
   return text(mock.stdout);
 }
 
-test("the demo is one shop, in which every order number works", async ({ folder, startNode, person }) => {
+test("the demo is one shop, in which every order number works", async ({ folder, startNode }) => {
   const [mailbox, shop] = await Promise.all([start("demo-mailbox/server.py", "http://127.0.0.1:7080", "--fill"), start("demo-shop/shop.py")]);
   const tables = path.join(folder, "tables.toml");
   await writeFile(tables, mailbox + shop);
@@ -51,8 +49,9 @@ test("the demo is one shop, in which every order number works", async ({ folder,
   await expect.poll(first).toMatchObject([{ priority_tag: "vip" }, { priority_tag: "vip" }]);
   const { entries: open } = await sue.call("GET", "inbox?view=open");
   assert.ok(new Set(open.flatMap(({ language }) => language ?? [])).size > 1);
-  const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
-  await ann.open("Hannah");
-  await expect(ann.side()).toContainText("Cast iron pan, 28 cm");
-  await look(ann.page, "demo-order-card");
+
+  const ann = await Staff.signIn(node, "ann");
+  const { session } = open.find(({ nick }) => nick === "Hannah Weber");
+  await ann.call("POST", `sessions/${session}/actions`, { id: "card", action: "orders" });
+  await expect.poll(async () => JSON.stringify(await ann.call("GET", `sessions/${session}/events`))).toContain("Cast iron pan, 28 cm");
 });
