@@ -18,7 +18,7 @@ pub struct HealthReport {
     #[peer(4)]
     pub is_withdrawing: bool,
     /// The percentage of its peers' heartbeats that had to be retransmitted.
-    #[peer(5)]
+    #[peer(5, default)]
     pub loss_percent: u32,
 }
 
