@@ -509,16 +509,16 @@ async start(e={}){let t=await this.identify()
 ;if(this.creation)throw Error(`Holdfast: start is in progress`);this.forget();
 let n={...e,key:this.network.uid(),identity:t,subject:$(t)}
 ;return this.store.set(this.key,n),this.create(n)}
-async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
-,{service:r}=this.options
-,[i,a]=[this.stored,$(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!(e=>!!e?.session)(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}})))
-;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
-,t=await this.findSuccessor(i,n).catch(()=>null)
+async resume({preferStored:e=!1,anyOwner:t=!1,session:n=``}={}){let r=await this.identify()
+,{service:i}=this.options
+,[a,o]=[this.stored,$(r)]
+;if(this.unregister(),a&&a.subject!==``&&!r&&!t)return this.stop(),null;if(a&&!(e=>!!e?.session)(a))return this.create(a);if(r&&(!a||Date.parse(a.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(r=await this.refresh(o)??r),this.call(`POST /v1/sessions/current`,{body:{service:i,identity:r??``,...n&&{session:n}}})))
+;if(this.stored?.key!==a?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...a,subject:o},e)}else if(r&&a&&!e){let e=this.watch()
+,t=await this.findSuccessor(a,r).catch(()=>null)
 ;e()||u();
-let r=this.store.keys(`session.${i.session}.out.`).map(e=>this.store.get(e))
-,o=t?.session!==i.session&&r.some(e=>e?.frame?.text)
-;if(t&&!o&&this.stored?.token===i.token)return this.open({...i,subject:a},t);if(JSON.stringify(this.stored)!==JSON.stringify(i))return this.resume({preferStored:!0})}return i&&this.open({...i,subject:a||i.subject})}
+let n=this.store.keys(`session.${a.session}.out.`).map(e=>this.store.get(e))
+,i=t?.session!==a.session&&n.some(e=>e?.frame?.text)
+;if(t&&!i&&this.stored?.token===a.token)return this.open({...a,subject:o},t);if(JSON.stringify(this.stored)!==JSON.stringify(a))return this.resume({preferStored:!0})}return a&&this.open({...a,subject:o||a.subject})}
 async reset(e){let{store:t,current:n}=this
 ;(!e||e.includes(this.name))&&(this.stop(),n?.clear()),t.settled&&await t.settled;
 for(let n

@@ -1,4 +1,5 @@
-var M
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./chat-Home.js`,`./Home.css`]))=>i.map(i=>d[i])
+;var M
 ,ir
 ,or
 ,dr
@@ -42,7 +43,7 @@ function w(){try{for(var e
 ,c
 ,l
 ,u=1
-;dr.length;)if(M.__k&&M.__k(),dr.length>u&&dr.sort(o),e=dr.shift(),u=dr.length,e&&8&e.__g&&(s=e.__P)&&(r=(t=e.__v).__e,c=[],l=[],(n=_({constructor:d},t)).__v=t.__v+1,M.vnode&&M.vnode(n),D(s,n,t,e.__n,s.namespaceURI,32&t.__u?[r]:null,c,r||ee(t),32&t.__u,l),n.__v=t.__v,n.__.__k[n.__i]=n,se(c,n,l),t.__=t.__e=null,n.__e!=r))for(;(n=n.__)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(e){return e&&(n.__e=e.__e)})
+;dr.length;)if(M.__k&&M.__k(),dr.length>u&&dr.sort(o),e=dr.shift(),u=dr.length,e&&8&e.__g&&(s=e.__P)&&(r=(t=e.__v).__e,c=[],l=[],(n=_({constructor:d},t)).__v=t.__v+1,M.vnode&&M.vnode(n),ae(s,n,t,e.__n,s.namespaceURI,32&t.__u?[r]:null,c,r||ee(t),32&t.__u,l),n.__v=t.__v,n.__.__k[n.__i]=n,ce(c,n,l),t.__=t.__e=null,n.__e!=r))for(;(n=n.__)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(e){return e&&(n.__e=e.__e)})
 }finally{(a=dr.length)&&(i||queueMicrotask)(w)
 }}
 function te(e,t,n,r,i,a,o,s,c,l,u){var d
@@ -53,7 +54,7 @@ function te(e,t,n,r,i,a,o,s,c,l,u){var d
 ,y
 ,b
 ,x=r.__k||p
-;for(h(t)||(t=[t]),c=ne(n,t,x,c,y=t.length),d=0;d<y;d++)(g=n.__k[d])!=null&&(m=~g.__i&&x[g.__i]||f,g.__i=d,b=D(e,g,m,i,a,o,s,c,l,u),_=g.__e,(m.ref!=g.ref||8&m.__u)&&(m.ref&&ce(m.ref,null,g,m),g.ref&&u.push(g.ref,g.__c||_,g)),v||=_,!(4&g.__u)||g.__v&&c&&c==m.__e&&typeof g.type==`function`?typeof g.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=T(g,c,e,!m.__v),m.__&&(m.__=m.__e=null),g.__u&=-21);
+;for(h(t)||(t=[t]),c=ne(n,t,x,c,y=t.length),d=0;d<y;d++)(g=n.__k[d])!=null&&(m=~g.__i&&x[g.__i]||f,g.__i=d,b=ae(e,g,m,i,a,o,s,c,l,u),_=g.__e,(m.ref!=g.ref||8&m.__u)&&(m.ref&&le(m.ref,null,g,m),g.ref&&u.push(g.ref,g.__c||_,g)),v||=_,!(4&g.__u)||g.__v&&c&&c==m.__e&&typeof g.type==`function`?typeof g.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=T(g,c,e,!m.__v),m.__&&(m.__=m.__e=null),g.__u&=-21);
 return n.__e=v,c}
 function ne(e,t,n,r,i){var a
 ,o
@@ -73,7 +74,7 @@ function ne(e,t,n,r,i){var a
 if(y){for(u=[],f=[],a=0;a<i;a++)if((o=S[a])&&16&o.__u){for(v=0,p=u.length;v<p;)u[m=v+p>>1]<o.__i?v=m+1:p=m;
 u[v]=o.__i,f[a]=v+1
 }for(v=u.length;a--;)f[a]&&(f[a]==v?v--:S[a].__u|=4)
-}if(_)for(a=0;a<g;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=ee(s)),le(s,s));
+}if(_)for(a=0;a<g;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=ee(s)),ue(s,s));
 return r}
 function T(e,t,n,r){var i
 ,a
@@ -103,7 +104,7 @@ else{if(i==`http://www.w3.org/2000/svg`)t=t.replace(/xlink(H|:h)/,`h`).replace(/
 else if(t!=`width`&&t!=`height`&&t!=`href`&&t!=`list`&&t!=`form`&&t!=`tabIndex`&&t!=`download`&&t!=`rowSpan`&&t!=`colSpan`&&t!=`role`&&t!=`popover`&&t in e)try{e[t]=n??``;
 return}catch{}if(typeof n==`function`)return;n==null||!1===n&&t[4]!=`-`?e.removeAttribute(t):e.setAttribute(t,t==`popover`&&n==1?``:n)
 }}
-function D(e,t,n,r,i,a,o,s,c,l){var u
+function ae(e,t,n,r,i,a,o,s,c,l){var u
 ,h
 ,y
 ,b
@@ -113,35 +114,35 @@ function D(e,t,n,r,i,a,o,s,c,l){var u
 ,T
 ,E
 ,re
-,D
-,se
+,ae
 ,ce
-,de
+,le
 ,fe
-,O
-,k
 ,pe
-,A=t.type
-;if(t.constructor!==d)return null;128&n.__u&&(c=32&n.__u,u=n.__c.__z)&&(t.__u|=c,h=a=[],u.nodeType==8?s=ae(u,a):a.push(u),s=a[0]||s),(u=M.__b)&&u(t);
-e:if(typeof A==`function`){y=o.length;
-try{if(T=t.props,E=(u=A.prototype)&&u.render,re=(u=A.contextType)&&r[u.__c],D=u?re?re.props.value:u.__:r,(b=n.__c)?(t.__c=b,2&b.__g&&(b.__g|=1)):(E?t.__c=b=new A(T,D):(t.__c=b=new S(T,D),b.constructor=A,b.render=ue),re&&re.sub(b),b.state||(b.state={}),b.__n=r,b.__g|=8,b.__h=[],b.__k=[]),E&&(b.__s||(b.__s=b.state),A.getDerivedStateFromProps&&(b.__s==b.state&&(b.__s=_({},b.__s)),_(b.__s,A.getDerivedStateFromProps(T,b.__s)))),C=b.props,w=b.state,b.__v=t,n.__c){if(T!==C&&E&&!A.getDerivedStateFromProps&&b.componentWillReceiveProps&&b.componentWillReceiveProps(T,D),t.__v==n.__v&&!(8&b.__g)||!(4&b.__g)&&b.shouldComponentUpdate&&!1===b.shouldComponentUpdate(T,b.__s,D)){t.__v!=n.__v&&(b.props=T,b.state=b.__s,b.__g&=-9),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(e){e&&(e.__=t)
+,D
+,me
+,he
+,O=t.type
+;if(t.constructor!==d)return null;128&n.__u&&(c=32&n.__u,u=n.__c.__z)&&(t.__u|=c,h=a=[],u.nodeType==8?s=oe(u,a):a.push(u),s=a[0]||s),(u=M.__b)&&u(t);
+e:if(typeof O==`function`){y=o.length;
+try{if(T=t.props,E=(u=O.prototype)&&u.render,re=(u=O.contextType)&&r[u.__c],ae=u?re?re.props.value:u.__:r,(b=n.__c)?(t.__c=b,2&b.__g&&(b.__g|=1)):(E?t.__c=b=new O(T,ae):(t.__c=b=new S(T,ae),b.constructor=O,b.render=de),re&&re.sub(b),b.state||(b.state={}),b.__n=r,b.__g|=8,b.__h=[],b.__k=[]),E&&(b.__s||(b.__s=b.state),O.getDerivedStateFromProps&&(b.__s==b.state&&(b.__s=_({},b.__s)),_(b.__s,O.getDerivedStateFromProps(T,b.__s)))),C=b.props,w=b.state,b.__v=t,n.__c){if(T!==C&&E&&!O.getDerivedStateFromProps&&b.componentWillReceiveProps&&b.componentWillReceiveProps(T,ae),t.__v==n.__v&&!(8&b.__g)||!(4&b.__g)&&b.shouldComponentUpdate&&!1===b.shouldComponentUpdate(T,b.__s,ae)){t.__v!=n.__v&&(b.props=T,b.state=b.__s,b.__g&=-9),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(e){e&&(e.__=t)
 }),p.push.apply(b.__h,b.__k),b.__k=[],b.__h.length&&o.push(b),s=ee(n);
-break e}b.componentWillUpdate&&b.componentWillUpdate(T,b.__s,D),E&&b.componentDidUpdate&&b.__h.push(function(){b.componentDidUpdate(C,w,ne)
+break e}b.componentWillUpdate&&b.componentWillUpdate(T,b.__s,ae),E&&b.componentDidUpdate&&b.__h.push(function(){b.componentDidUpdate(C,w,ne)
 })
-}else E&&!A.getDerivedStateFromProps&&b.componentWillMount&&b.componentWillMount(),E&&b.componentDidMount&&b.__h.push(b.componentDidMount);
-b.context=D,b.props=T,b.__P=e,b.__g&=-5,se=M.__r,ce=E?1:25;
-do b.__g&=-9,se&&se(t),u=b.render(b.props,b.state=b.__s,b.context);
-while(8&b.__g&&--ce);E&&(p.push.apply(b.__h,b.__k),b.__k=[]),b.state=b.__s,b.getChildContext&&(r=_({},r,b.getChildContext())),E&&n.__c&&b.getSnapshotBeforeUpdate&&(ne=b.getSnapshotBeforeUpdate(C,w)),de=u&&u.type===x&&u.key==null?u.props.children:u,T.__P&&(u=s,i=(e=T.__P).namespaceURI,c=a=null,n.props&&n.props.__P!=e&&(n.__k.some(function(e){e&&le(e,e)
-}),n.__k=null),s=n.__k&&ee(n,0)),s=te(e,de,t,n,r,i,a,o,s,c,l),T.__P&&(t.__e=null,s=u),t.__u&=-161,h&&h.some(v),b.__h.length&&o.push(b),1&b.__g&&(b.__g&=-4)
-}catch(e){if(o.length=y,t.__v=null,c||a){if(e&&e.then){if(t.__u|=128|c,a){for(~(k=a.indexOf(s||void 0))||(k=a.length);(pe=a[k-1])&&pe.nodeType==8;)k--;
-for(;k<a.length;k++)if(pe=a[k]){if(a[k]=null,fe){if(pe==O)break}else{if(pe.nodeType!=8)break;pe.data.startsWith(`$s`)&&(O=ae(fe=pe))
-}}}if(!fe){for(;s&&s.nodeType==8&&s.nextSibling;)s=s.nextSibling;
-fe=s
-}(u=ae(fe=t.__c.__z||(t.__c.__z=fe)))?(t.__e=fe,s=u):t.__e=s,s&&=s.nextSibling
+}else E&&!O.getDerivedStateFromProps&&b.componentWillMount&&b.componentWillMount(),E&&b.componentDidMount&&b.__h.push(b.componentDidMount);
+b.context=ae,b.props=T,b.__P=e,b.__g&=-5,ce=M.__r,le=E?1:25;
+do b.__g&=-9,ce&&ce(t),u=b.render(b.props,b.state=b.__s,b.context);
+while(8&b.__g&&--le);E&&(p.push.apply(b.__h,b.__k),b.__k=[]),b.state=b.__s,b.getChildContext&&(r=_({},r,b.getChildContext())),E&&n.__c&&b.getSnapshotBeforeUpdate&&(ne=b.getSnapshotBeforeUpdate(C,w)),fe=u&&u.type===x&&u.key==null?u.props.children:u,T.__P&&(u=s,i=(e=T.__P).namespaceURI,c=a=null,n.props&&n.props.__P!=e&&(n.__k.some(function(e){e&&ue(e,e)
+}),n.__k=null),s=n.__k&&ee(n,0)),s=te(e,fe,t,n,r,i,a,o,s,c,l),T.__P&&(t.__e=null,s=u),t.__u&=-161,h&&h.some(v),b.__h.length&&o.push(b),1&b.__g&&(b.__g&=-4)
+}catch(e){if(o.length=y,t.__v=null,c||a){if(e&&e.then){if(t.__u|=128|c,a){for(~(me=a.indexOf(s||void 0))||(me=a.length);(he=a[me-1])&&he.nodeType==8;)me--;
+for(;me<a.length;me++)if(he=a[me]){if(a[me]=null,pe){if(he==D)break}else{if(he.nodeType!=8)break;he.data.startsWith(`$s`)&&(D=oe(pe=he))
+}}}if(!pe){for(;s&&s.nodeType==8&&s.nextSibling;)s=s.nextSibling;
+pe=s
+}(u=oe(pe=t.__c.__z||(t.__c.__z=pe)))?(t.__e=pe,s=u):t.__e=s,s&&=s.nextSibling
 }else a&&a.some(v)
 }else t.__e=n.__e;
 t.__k||=n.__k||[],t.__k.some(function(e){e&&(e.__=t)
-}),e&&e.then||oe(t),(u=n.__c)&&u.__v!=t&&((t.__c=u).__v=t),M.__e(e,t,n)
+}),e&&e.then||se(t),(u=n.__c)&&u.__v!=t&&((t.__c=u).__v=t),M.__e(e,t,n)
 }}else s=t.__e=function(e,t,n,r,i,a,o,s,c,l){var u
 ,d
 ,p
@@ -162,38 +163,38 @@ d?(s||p&&(d.__html==p.__html||d.__html==e.innerHTML)||(e.innerHTML=d.__html),t._
 }else S===C||s&&e.data==C||(e.data=C);
 return e}(n.__e,t,n,r,i,a,o,c,l,e);
 return(u=M.diffed)&&u(t),s}
-function ae(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
+function oe(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
 ;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith(`$s`))n++;
 else if(e.data.startsWith(`/$s`)&&!--n)return e}t&&t.push(e)
 }}
-function oe(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(oe))
+function se(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(se))
 }
-function se(e,t,n){for(var r=0
-;r<n.length;)ce(n[r++],n[r++],n[r++]);
+function ce(e,t,n){for(var r=0
+;r<n.length;)le(n[r++],n[r++],n[r++]);
 M.__c&&M.__c(t,e),e.some(function(t){try{e=t.__h,t.__h=[],e.some(function(e){e.call(t)
 })
 }catch(e){M.__e(e,t.__v)
 }})
 }
-function ce(e,t,n,r){try{typeof e==`function`?t?t.__x=e(t)||1:(r&&=r.__c||r.__e)&&(t=r.__x)&&(r.__x=null,typeof t==`function`?t():e(null)):e.current=t
+function le(e,t,n,r){try{typeof e==`function`?t?t.__x=e(t)||1:(r&&=r.__c||r.__e)&&(t=r.__x)&&(r.__x=null,typeof t==`function`?t():e(null)):e.current=t
 }catch(e){M.__e(e,n)
 }}
-function le(e,t,n){var r
+function ue(e,t,n){var r
 ,i
 ,a
 ,o
-;if(M.unmount&&M.unmount(e),!(r=e.ref)||r.current&&r.current!=e.__e||ce(r,null,t,e),r=e.__c){if(r.componentWillUnmount)try{r.componentWillUnmount()
+;if(M.unmount&&M.unmount(e),!(r=e.ref)||r.current&&r.current!=e.__e||le(r,null,t,e),r=e.__c){if(r.componentWillUnmount)try{r.componentWillUnmount()
 }catch(e){M.__e(e,t)
 }r.__P=r.__n=null
-}if(r=e.__k)for(o=0;o<r.length;o++)r[o]&&le(r[o],t,typeof e.type!=`function`||n&&!e.props.__P);
-n||((r=e.__c)&&(r=r.__z)&&(i=ae(r,a=[]))&&(r==e.__e&&a.some(v),v(i),v(r)),v(e.__e)),e.__e=e.__c=e.__=null
+}if(r=e.__k)for(o=0;o<r.length;o++)r[o]&&ue(r[o],t,typeof e.type!=`function`||n&&!e.props.__P);
+n||((r=e.__c)&&(r=r.__z)&&(i=oe(r,a=[]))&&(r==e.__e&&a.some(v),v(i),v(r)),v(e.__e)),e.__e=e.__c=e.__=null
 }
-function ue(e,t,n){return this.constructor(e,n)}
-function de(e,t){var n
+function de(e,t,n){return this.constructor(e,n)}
+function fe(e,t){var n
 ,r
 ,i
 ,a
-;M.__&&M.__(e,t),t.nodeType==9&&(t=t.documentElement),r=(n=e&&32&e.__u)?null:t.__k,t.__k=b(x,{children:[e]}),i=[],a=[],D(t,t.__k,r||f,f,t.namespaceURI,r?null:t.firstChild?g.call(t.childNodes):null,i,r?r.__e:t.firstChild,n,a),se(i,t.__k,a),t.__k.props.children=null
+;M.__&&M.__(e,t),t.nodeType==9&&(t=t.documentElement),r=(n=e&&32&e.__u)?null:t.__k,t.__k=b(x,{children:[e]}),i=[],a=[],ae(t,t.__k,r||f,f,t.namespaceURI,r?null:t.firstChild?g.call(t.childNodes):null,i,r?r.__e:t.firstChild,n,a),ce(i,t.__k,a),t.__k.props.children=null
 }
 M={__e:function(e,t,n,r){for(var i
 ,o
@@ -204,66 +205,66 @@ try{if((s=(o=i.constructor)&&o.getDerivedStateFromError)&&i.setState(o.getDerive
 ;n&&n!=this.state||(n=this.__s=_({},this.state)),typeof e==`function`&&(e=e(_({},n),this.props)),e&&(_(n,e),this.__v&&(t&&this.__k.push(t),C(this)))
 },S.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),C(this))
 },S.prototype.render=x,dr=[],a=0,o=function(e,t){return e.__v.__b-t.__v.__b},s=Symbol(),c=/(PointerCapture)$|Capture$/i,l=0,u={};
-var fe
-,O
-,k
-,pe=Object.is
-,A=0
-,me=[]
-,he=[]
-,j=M
-,ge=j.__r
-,_e=j.diffed
-,et=j.__c
-,tt=j.unmount
-;function nt(e){var t=fe++
-;j.__h&&j.__h(O,t,A||e),A=0;
-var n=O.__H||(O.__H={__:[],__h:[]})
+var pe
+,D
+,me
+,he=Object.is
+,O=0
+,ge=[]
+,_e=[]
+,k=M
+,et=k.__r
+,tt=k.diffed
+,nt=k.__c
+,rt=k.unmount
+;function it(e){var t=pe++
+;k.__h&&k.__h(D,t,O||e),O=0;
+var n=D.__H||(D.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
-function rt(e,t){var n=nt(3)
-;!j.__s&&mt(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,O.__H.__h.push(n))
+function A(e,t){var n=it(3)
+;!k.__s&&mt(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,D.__H.__h.push(n))
 }
-function it(e,t){var n=nt(4)
-;!j.__s&&mt(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,O.__h.push(n))
+function at(e,t){var n=it(4)
+;!k.__s&&mt(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,D.__h.push(n))
 }
-function at(e){return A=5,ot(function(){return{current:e}},[])}
-function ot(e,t){var n=nt(7)
+function j(e){return O=5,ot(function(){return{current:e}},[])}
+function ot(e,t){var n=it(7)
 ;return mt(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
 function st(e){for(var t
 ,n=[]
 ,r=function(){try{ft(t)
-}catch(r){e?j.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
+}catch(r){e?k.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
 }}
-;t=he.shift();)r();
-he=n
+;t=_e.shift();)r();
+_e=n
 }
 function ct(){var e
-;do for(st(1);e=me.shift();){var t=e.__H
+;do for(st(1);e=ge.shift();){var t=e.__H
 ;if(e.__P&&t)try{t.__h.some(ft),t.__h.some(pt),t.__h=[]
-}catch(n){t.__h=[],j.__e(n,e.__v)
-}}while(he.length)}
-j.__k=st,j.__r=function(e){ge&&ge(e);
+}catch(n){t.__h=[],k.__e(n,e.__v)
+}}while(_e.length)}
+k.__k=st,k.__r=function(e){et&&et(e);
 var t=e.__c
 ,n=t.__H
-;n&&(O==t?t.__h=[]:(n.__h.some(ft),n.__h.some(pt)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
-})),O=t,fe=0
-},j.diffed=function(e){_e&&_e(e);
+;n&&(D==t?t.__h=[]:(n.__h.some(ft),n.__h.some(pt)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+})),D=t,pe=0
+},k.diffed=function(e){tt&&tt(e);
 var t=e.__c
-;t&&t.__H&&(t.__H.__h.length&&dt(me.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
-})),O=null
-},j.__c=function(e,t){t.some(function(e){try{e.__h.some(ft),e.__h=e.__h.filter(function(e){return!e.__||pt(e)})
+;t&&t.__H&&(t.__H.__h.length&&dt(ge.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+})),D=null
+},k.__c=function(e,t){t.some(function(e){try{e.__h.some(ft),e.__h=e.__h.filter(function(e){return!e.__||pt(e)})
 }catch(t){e.__h=[function(){throw t}]
-}}),et&&et(e,t)
-},j.unmount=function(e){tt&&tt(e);
+}}),nt&&nt(e,t)
+},k.unmount=function(e){rt&&rt(e);
 var t
 ,n
 ,r=e.__c
 ;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
 n&&=n.__c
-}r.__P=n,dt(he.push(r))
+}r.__P=n,dt(_e.push(r))
 }else ft(r)
 }catch(e){t=e
-}}),r.__H=void 0,t&&j.__e(t,r.__v))
+}}),r.__H=void 0,t&&k.__e(t,r.__v))
 };
 var lt=typeof requestAnimationFrame==`function`
 ;function ut(e){var t=function(){clearTimeout(n),lt&&cancelAnimationFrame(r),setTimeout(e)
@@ -271,14 +272,14 @@ var lt=typeof requestAnimationFrame==`function`
 ,n=setTimeout(t,35)
 ,r=lt&&requestAnimationFrame(t)
 }
-function dt(e){e!=1&&k==j.requestAnimationFrame||((k=j.requestAnimationFrame)||ut)(ct)
+function dt(e){e!=1&&me==k.requestAnimationFrame||((me=k.requestAnimationFrame)||ut)(ct)
 }
 function ft(e){var t=e.__c
 ;typeof t==`function`&&(e.__c=void 0,t())
 }
 function pt(e){e.__c=e.__()
 }
-function mt(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!pe(t,e[n])})}
+function mt(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!he(t,e[n])})}
 var e=Symbol.for(`preact-signals`)
 ;function ht(){if(nn>1)nn--;
 else{var e
@@ -1109,16 +1110,16 @@ async start(e={}){let t=await this.identify()
 ;if(this.creation)throw Error(`Holdfast: start is in progress`);this.forget();
 let n={...e,key:this.network.uid(),identity:t,subject:hc(t)}
 ;return this.store.set(this.key,n),this.create(n)}
-async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
-,{service:r}=this.options
-,[i,a]=[this.stored,hc(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!(e=>!!e?.session)(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}})))
-;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
-,t=await this.findSuccessor(i,n).catch(()=>null)
+async resume({preferStored:e=!1,anyOwner:t=!1,session:n=``}={}){let r=await this.identify()
+,{service:i}=this.options
+,[a,o]=[this.stored,hc(r)]
+;if(this.unregister(),a&&a.subject!==``&&!r&&!t)return this.stop(),null;if(a&&!(e=>!!e?.session)(a))return this.create(a);if(r&&(!a||Date.parse(a.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(r=await this.refresh(o)??r),this.call(`POST /v1/sessions/current`,{body:{service:i,identity:r??``,...n&&{session:n}}})))
+;if(this.stored?.key!==a?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...a,subject:o},e)}else if(r&&a&&!e){let e=this.watch()
+,t=await this.findSuccessor(a,r).catch(()=>null)
 ;e()||to();
-let r=this.store.keys(`session.${i.session}.out.`).map(e=>this.store.get(e))
-,o=t?.session!==i.session&&r.some(e=>e?.frame?.text)
-;if(t&&!o&&this.stored?.token===i.token)return this.open({...i,subject:a},t);if(JSON.stringify(this.stored)!==JSON.stringify(i))return this.resume({preferStored:!0})}return i&&this.open({...i,subject:a||i.subject})}
+let n=this.store.keys(`session.${a.session}.out.`).map(e=>this.store.get(e))
+,i=t?.session!==a.session&&n.some(e=>e?.frame?.text)
+;if(t&&!i&&this.stored?.token===a.token)return this.open({...a,subject:o},t);if(JSON.stringify(this.stored)!==JSON.stringify(a))return this.resume({preferStored:!0})}return a&&this.open({...a,subject:o||a.subject})}
 async reset(e){let{store:t,current:n}=this
 ;(!e||e.includes(this.name))&&(this.stop(),n?.clear()),t.settled&&await t.settled;
 for(let n
@@ -1218,27 +1219,28 @@ var l={type:e,props:c,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,const
 ;return(i||a)&&(l.__source=i,l.__self=a),M.vnode&&M.vnode(l),l}
 var K=e=>({size:t,mirror:n,class:r})=>G(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
 ,fl=K(()=>G(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,pl=K(()=>G(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,ml=K(()=>G(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,hl=K(()=>G(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,gl=K(()=>G(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,_l=K(()=>G(x,{children:[G(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),G(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,eu=K(()=>G(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,tu=K(()=>G(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,nu=K(()=>G(x,{children:[G(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),G(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,ru=K(()=>G(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,iu=K(()=>G(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,au=K(()=>G(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,ou=K(()=>G(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,su=K(()=>G(x,{children:[G(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),G(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,cu=K(()=>G(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,lu=K(()=>G(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,uu=K(()=>G(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,pl=K(()=>G(x,{children:[G(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),G(`path`,{d:`M10.4 10.4 14 14`})]}))
+,ml=K(()=>G(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,hl=K(()=>G(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,gl=K(()=>G(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,_l=K(()=>G(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,eu=K(()=>G(x,{children:[G(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),G(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,tu=K(()=>G(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,nu=K(()=>G(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,ru=K(()=>G(x,{children:[G(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),G(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,iu=K(()=>G(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,au=K(()=>G(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,ou=K(()=>G(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,su=K(()=>G(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,cu=K(()=>G(x,{children:[G(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),G(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,lu=K(()=>G(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,uu=K(()=>G(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,du=K(()=>G(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
 ;function q({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return G(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&G(r,{}),a]})}
-function du({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=function(){for(var e=nt(11)
-,t=O.__v
+function fu({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=function(){for(var e=it(11)
+,t=D.__v
 ;!e.__;){var n=t.__c||t
 ,r=n.__m||!t.__&&(n.__m=[`P0`,0])
 ;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
@@ -1247,29 +1249,29 @@ function du({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
 ;return G(`div`,{class:`labelled`,children:[G(`label`,{class:`label`,for:u,children:[e,` `,t&&G(`span`,{class:`soft`,children:t})]}),i?G(`select`,{...f,...c,children:[a!==void 0&&G(`option`,{value:``,children:a}),i.map(e=>G(`option`,{value:e.value,children:e.label},e.value))]}):r?G(`textarea`,{rows:r,dir:`auto`,...f,...c}):G(`input`,{dir:`auto`,...f,...c}),n&&G(`p`,{class:`trouble`,id:d,children:n})]})}
-function fu({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+function pu({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return G(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?G(n,{}):i})}
-var pu=1e3
-,mu=5e3
-,hu=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
+var mu=1e3
+,hu=5e3
+,gu=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
 }
-typed(e){if(!e)return this.stop();clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.idleTimer=setTimeout(()=>this.stop(),mu),this.sendTimer=setTimeout(()=>this.send(e),Math.max(0,this.sentAt+pu-performance.now()))
+typed(e){if(!e)return this.stop();clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.idleTimer=setTimeout(()=>this.stop(),hu),this.sendTimer=setTimeout(()=>this.send(e),Math.max(0,this.sentAt+mu-performance.now()))
 }
 stop(){clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.isOn&&(this.isOn=!1,this.sentAt=-1e3,this.notify(!1,``))
 }
 send(e){this.isOn=!0,this.sentAt=performance.now(),this.notify(!0,e)
 }
 }
-,gu=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
-;function _u(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
-,c=at(null)
-,l=at(r)
+,_u=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
+;function ed(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
+,c=j(null)
+,l=j(r)
 ;l.current=r;
-let u=ot(()=>new hu((e,t)=>l.current?.(e,t)),[])
+let u=ot(()=>new gu((e,t)=>l.current?.(e,t)),[])
 ,d=t.value
-;it(()=>{let{current:e}=c
-;e&&(e.value!==d&&(e.value=d),gu||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
-},[d,!e.box]),rt(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
+;at(()=>{let{current:e}=c
+;e&&(e.value!==d&&(e.value=d),_u||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
+},[d,!e.box]),A(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
 let f=()=>{let r=(c.current??t).value.trimEnd()
 ;(r.trim()||e.hasFiles)&&(e.keepsDraft||(t.value=``),u.stop(),n(r),c.current?.focus())
 }
@@ -1277,57 +1279,57 @@ let f=()=>{let r=(c.current??t).value.trimEnd()
 }
 ;return G(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
 },children:[a,e.box?.(p,e=>u.typed(e))??G(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??V(`write.label`),placeholder:e.hint??V(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
-},onKeyDown:p}),o??G(q,{type:`submit`,primary:!0,iconLabel:V(`write.send`),icon:ou,class:`send`})]})}
-var ed=new Map
-,td=new lc(`sessionStorage`,`holdfast.tab.`)
-;function nd(e,t){let n=e.prefix+t
-,r=ed.get(n)
-;if(r)return r;let i=F(td.get(n)??e.get(t)??``)
-;return L(()=>{td.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
-}),ed.set(n,i),i}
-var rd=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||td.keys(``).some(e=>t(e)&&td.get(e))
-;function id(e){for(let[t,n]
-of ed)e(t)&&(n.value=``);
+},onKeyDown:p}),o??G(q,{type:`submit`,primary:!0,iconLabel:V(`write.send`),icon:su,class:`send`})]})}
+var td=new Map
+,nd=new lc(`sessionStorage`,`holdfast.tab.`)
+;function rd(e,t){let n=e.prefix+t
+,r=td.get(n)
+;if(r)return r;let i=F(nd.get(n)??e.get(t)??``)
+;return L(()=>{nd.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+}),td.set(n,i),i}
+var id=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||nd.keys(``).some(e=>t(e)&&nd.get(e))
+;function ad(e){for(let[t,n]
+of td)e(t)&&(n.value=``);
 for(let t
- of td.keys(``).filter(e))td.remove(t)
+ of nd.keys(``).filter(e))nd.remove(t)
 }
-function ad(e){return e.type===`message`?cd(e):e.type===`notice`&&e.kind===`file`?e.name:null}
-var od={url:!0,custom:!0,file:!0,nick:!1,read:!1}
-,sd=({kind:e})=>od[e]??!0
-;function cd({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
-var ld=({at:e,sent_at:t})=>t&&t<e?t:e
-;function ud({model:e,low:t=!1,onFiles:n}){let r=e?.files
-,i=at(null)
+function od(e){return e.type===`message`?ld(e):e.type===`notice`&&e.kind===`file`?e.name:null}
+var sd={url:!0,custom:!0,file:!0,nick:!1,read:!1}
+,cd=({kind:e})=>sd[e]??!0
+;function ld({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
+var ud=({at:e,sent_at:t})=>t&&t<e?t:e
+;function dd({model:e,low:t=!1,onFiles:n}){let r=e?.files
+,i=j(null)
 ,a=!e||!!r?.limits.value?.allowed
-,o=at(n)
-;return o.current=n,rt(()=>void r?.loadLimits(),[r]),rt(()=>{let e=i.current?.closest(`section, dialog`)
+,o=j(n)
+;return o.current=n,A(()=>void r?.loadLimits(),[r]),A(()=>{let e=i.current?.closest(`section, dialog`)
 ;return e?function(e,t){let n=new AbortController
 ,r=(t,r)=>e.addEventListener(t,r,{signal:n.signal})
 ,i=t=>e.classList.toggle(`drops`,t)
-;return r(`paste`,e=>{let n=dd(e.clipboardData)
+;return r(`paste`,e=>{let n=fd(e.clipboardData)
 ;n.length&&!e.clipboardData?.types.includes(`text/plain`)&&(e.preventDefault(),t.current(n,!0))
 }),r(`dragover`,e=>{e.dataTransfer?.types.includes(`Files`)&&(e.preventDefault(),i(!0))
 }),r(`dragleave`,t=>{e.contains(t.relatedTarget)||i(!1)
 }),r(`drop`,e=>{i(!1);
-let n=dd(e.dataTransfer)
+let n=fd(e.dataTransfer)
 ;n.length&&(e.preventDefault(),t.current(n))
 }),()=>{i(!1),n.abort()
-}}(e,o):void 0},[r,a]),a?G(x,{children:[G(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(dd(e)),e.value=``
-}}),G(q,{bare:!0,small:t,class:`attach`,iconLabel:V(`file.send`),icon:tu,onClick:()=>i.current?.click()})]}):null}
-var dd=e=>[...e?.files??[]]
-;function fd({files:e,onRemove:t}){return G(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>G(`span`,{class:`chip`,children:[G(`bdi`,{class:`cut`,children:e.name}),ci(e.size),G(q,{bare:!0,small:!0,icon:iu,iconLabel:V(`file.cancel`,{file:gr(e.name)}),onClick:()=>t(n)})]},n))})}
-var pd=[410,413,415,422]
-;function md({model:e,explain:t}){let{files:n}=e
-;return n?.uploads.value.length?G(`div`,{class:`pending files`,role:`group`,"aria-label":V(`file.pending`),children:n.uploads.value.map(n=>G(hd,{upload:n,model:e,explain:t},n.id))}):null}
-function hd({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=ui}){let s=gr(t.name)
+}}(e,o):void 0},[r,a]),a?G(x,{children:[G(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(fd(e)),e.value=``
+}}),G(q,{bare:!0,small:t,class:`attach`,iconLabel:V(`file.send`),icon:nu,onClick:()=>i.current?.click()})]}):null}
+var fd=e=>[...e?.files??[]]
+;function pd({files:e,onRemove:t}){return G(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>G(`span`,{class:`chip`,children:[G(`bdi`,{class:`cut`,children:e.name}),ci(e.size),G(q,{bare:!0,small:!0,icon:au,iconLabel:V(`file.cancel`,{file:gr(e.name)}),onClick:()=>t(n)})]},n))})}
+var md=[410,413,415,422]
+;function hd({model:e,explain:t}){let{files:n}=e
+;return n?.uploads.value.length?G(`div`,{class:`pending files`,role:`group`,"aria-label":V(`file.pending`),children:n.uploads.value.map(n=>G(gd,{upload:n,model:e,explain:t},n.id))}):null}
+function gd({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=ui}){let s=gr(t.name)
 ,c=()=>a.files?.cancel(e)
-;return G(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[G(`div`,{class:`what file`,children:[G(cu,{size:`large`}),G(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&G(q,{bare:!0,small:!0,class:`drop`,iconLabel:V(`file.cancel`,{file:s}),icon:iu,onClick:c}),!i&&G(`progress`,{max:t.size||1,value:n,"aria-label":V(`file.progress`,{file:s})})]}),i?G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:o(i)}),!pd.includes(i.status??0)&&G(q,{onClick:()=>a.files?.retry(e),children:V(`file.again`)}),G(q,{bare:!0,onClick:c,children:V(`talk.throwAway`)})]}):G(`span`,{class:`at`,children:t.size>0&&V(`file.sent`,{sent:ci(n),all:ci(t.size)})})]})}
-function gd({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
-function _d(e,{picked:t=[],values:n={}}){let r=gd(e).filter(({id:e})=>t.includes(e))
+;return G(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[G(`div`,{class:`what file`,children:[G(lu,{size:`large`}),G(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&G(q,{bare:!0,small:!0,class:`drop`,iconLabel:V(`file.cancel`,{file:s}),icon:au,onClick:c}),!i&&G(`progress`,{max:t.size||1,value:n,"aria-label":V(`file.progress`,{file:s})})]}),i?G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:o(i)}),!md.includes(i.status??0)&&G(q,{onClick:()=>a.files?.retry(e),children:V(`file.again`)}),G(q,{bare:!0,onClick:c,children:V(`talk.throwAway`)})]}):G(`span`,{class:`at`,children:t.size>0&&V(`file.sent`,{sent:ci(n),all:ci(t.size)})})]})}
+function _d({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
+function ef(e,{picked:t=[],values:n={}}){let r=_d(e).filter(({id:e})=>t.includes(e))
 ,i=e.items.filter(({id:e})=>e&&n[e])
 ;return[...r.length?[r.map(({title:e})=>e).join(`, `)]:[],...i.map(({id:e=``,title:t=``})=>`${t}: ${n[e]}`)].join(`
 `)}
-function ef(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
+function tf(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
 ,r=e.split(`
 `)
 ,i=e=>{let t=e.trim().toLowerCase()
@@ -1335,126 +1337,127 @@ function ef(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase(
 ,a=r.findLastIndex(e=>!i(e))
 ;return a<0?e:r.slice(0,a+1).join(`
 `)}
-function tf(e,t){let n=[]
+function nf(e,t){let n=[]
 ;for(let r
  of e){let e=t(r)
 ,i=n.at(-1)
 ;i?.[0]===e?i[1].push(r):n.push([e,[r]])
 }return n}
-var nf=import.meta.url
-,rf=new URL(`..`,nf)
-,af=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
-,of=String.raw`\p{sc=Latin}\d`
-,sf=`[${of}-]{1,63}`
-,cf=String.raw`[${of}][${of}._%+'-]{0,63}@(?:${sf}\.){1,8}\p{sc=Latin}{2,24}`
-,lf=RegExp(`(${af})|${cf}`,`giu`)
-,uf=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
-,df=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${uf}`,`iu`)
-,ff=200
-,pf={")":`(`,"]":`[`,"}":`{`}
-;function mf(e){let t=df.exec(e)
+var rf=import.meta.url
+,af=new URL(`..`,rf)
+,of=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
+,sf=String.raw`\p{sc=Latin}\d`
+,cf=`[${sf}-]{1,63}`
+,lf=String.raw`[${sf}][${sf}._%+'-]{0,63}@(?:${cf}\.){1,8}\p{sc=Latin}{2,24}`
+,uf=RegExp(`(${of})|${lf}`,`giu`)
+,df=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
+,ff=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${df}`,`iu`)
+,pf=200
+,mf={")":`(`,"]":`[`,"}":`{`}
+;function hf(e){let t=ff.exec(e)
 ,n=t?t.index+t[0].replace(/[^!-~]+$/,``).length:e.length
 ,r=e.search(/[,;|](?:https?:\/\/|www\.)/i)
 ;r>=0&&(n=Math.min(n,r));
 let i=[]
 ;for(let t=0
 ;t<n;t+=1){let r=e.charAt(t)
-;`([{`.includes(r)?i.push({bracket:r,at:t}):pf[r]&&i.pop()?.bracket!==pf[r]&&(n=t)
+;`([{`.includes(r)?i.push({bracket:r,at:t}):mf[r]&&i.pop()?.bracket!==mf[r]&&(n=t)
 }for(n=Math.min(n,i[0]?.at??n);n>0&&`.,:;!?'*`.includes(e.charAt(n-1));)--n;
 return e.slice(0,n)}
-function hf(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
+function gf(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
 ;return[`http:`,`https:`,`mailto:`].includes(t.protocol)&&!t.username&&!t.password?t.href:null}catch{return null}}
-var gf=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
-,_f=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
-,ep=e=>new URL(hf(e)??`about:blank`).hostname.replace(/^www\./,``)
-;function tp(e){let t=[]
+var _f=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
+,ep=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
+,tp=e=>new URL(gf(e)??`about:blank`).hostname.replace(/^www\./,``)
+;function np(e){let t=[]
 ,n=0
-;lf.lastIndex=0;
+;uf.lastIndex=0;
 for(let r=0
-;r<ff;r+=1){let r=lf.exec(e)
-;if(!r)break;let i=r[1]?mf(r[1]):r[0]
-,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:hf(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
-;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,lf.lastIndex=n)
+;r<pf;r+=1){let r=uf.exec(e)
+;if(!r)break;let i=r[1]?hf(r[1]):r[0]
+,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:gf(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
+;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,uf.lastIndex=n)
 }return[...t,e.slice(n)].filter(Boolean)}
-var np=F(null)
-,rp=8
-,ip
-;async function ap(){for(let e=0
-;e<rp&&!np.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,rf).href
-;try{np.value=await import(t)
+var rp=F(null)
+,ip=8
+,ap
+;async function op(){for(let e=0
+;e<ip&&!rp.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,af).href
+;try{rp.value=await import(t)
 }catch{await new Promise(t=>setTimeout(t,50*2**e))
-}}ip=void 0
+}}ap=void 0
 }
-function op({href:e,dir:t,children:n}){return G(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
-function sp({text:e}){return G(x,{children:ot(()=>tp(e),[e]).map((e,t)=>typeof e==`string`?e:G(op,{href:e.href,dir:`ltr`,children:e.text},t))})}
-function cp(e,t=!1){if(typeof e==`string`)return t?e:G(sp,{text:e});let{tag:n,children:r,value:i}=e
-,a=n===`a`&&!t?hf(e.href??``):null
+function sp(){return rp.peek()?Promise.resolve():ap??=op()}
+function cp({href:e,dir:t,children:n}){return G(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
+function lp({text:e}){return G(x,{children:ot(()=>np(e),[e]).map((e,t)=>typeof e==`string`?e:G(cp,{href:e.href,dir:`ltr`,children:e.text},t))})}
+function up(e,t=!1){if(typeof e==`string`)return t?e:G(lp,{text:e});let{tag:n,children:r,value:i}=e
+,a=n===`a`&&!t?gf(e.href??``):null
 ;if(n===`hr`)return G(`hr`,{});if(a&&function(e,t){let{protocol:n,pathname:r}=new URL(t)
 ,i=n===`mailto:`
 ,a=e.normalize(`NFKC`).replace(/\p{Cf}/gu,``).toLowerCase()
 ,o=r.toLowerCase()
-;if(i&&a.match(new RegExp(cf,`gu`))?.some(e=>e!==o))return!0;let s=ep(i?`https://${o.split(`@`).at(-1)}`:t)
-;return!i&&tp(a).some(e=>typeof e!=`string`&&ep(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(gf)??[]).some(e=>!_f.test(e)&&!`.${s}`.endsWith(`.${ep(`https://${e}`)}`))}(up(e),a)){let t=G(op,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
-;return[up(e),` (`,t,`)`]}let o=r.map(e=>cp(e,t||a!==null))
-;return a?G(op,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===up(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
-function lp({text:e,markdown:t}){let n=t?np.value?.parse:void 0
-;return G(`div`,{class:`text`,dir:`auto`,children:ot(()=>n?.(e)?.map(e=>cp(e))??G(sp,{text:e}),[e,n])})}
-var up=e=>typeof e==`string`?e:e.children.map(up).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
-,dp=e=>np.value?.parse(e)?.map(up).join(``).trim()??e
-;function fp({model:e,onEdit:t,explain:n=ui,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
+;if(i&&a.match(new RegExp(lf,`gu`))?.some(e=>e!==o))return!0;let s=tp(i?`https://${o.split(`@`).at(-1)}`:t)
+;return!i&&np(a).some(e=>typeof e!=`string`&&tp(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(_f)??[]).some(e=>!ep.test(e)&&!`.${s}`.endsWith(`.${tp(`https://${e}`)}`))}(fp(e),a)){let t=G(cp,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
+;return[fp(e),` (`,t,`)`]}let o=r.map(e=>up(e,t||a!==null))
+;return a?G(cp,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===fp(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
+function dp({text:e,markdown:t}){let n=t?rp.value?.parse:void 0
+;return G(`div`,{class:`text`,dir:`auto`,children:ot(()=>n?.(e)?.map(e=>up(e))??G(lp,{text:e}),[e,n])})}
+var fp=e=>typeof e==`string`?e:e.children.map(fp).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
+,pp=e=>rp.value?.parse(e)?.map(fp).join(``).trim()??e
+;function mp({model:e,onEdit:t,explain:n=ui,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
 ;return G(`div`,{class:`pending`,id:a,role:`group`,"aria-label":V(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
 ,s=a.state===`refused`
-;return G(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[G(`div`,{class:`what`,...s?{tabIndex:0}:{},children:G(`p`,{class:`text`,dir:`auto`,children:G(sp,{text:a.frame.content?ef(o,a.frame.content):o})})}),s?G(pp,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):G(`span`,{class:`at state`,children:[G(_l,{size:`small`}),V(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
-function pp({entry:e,reason:t,model:n,onEdit:r}){return G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:t}),e.frame.text!==void 0&&G(q,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:V(`talk.takeBack`)}),G(q,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:V(`talk.throwAway`)})]})}
-var mp={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function hp(e){return gr(e?.nick||V(`talk.someone`))}
-var gp=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
-;return t.isMine(n)||!r||r.role===`flow`?null:V(e,{name:hp(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return V(`talk.retracted`);case`closed`:return V(mp[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?V(`talk.renamed`,{name:gr(e.nick)}):e.kind===`file`?V(`talk.file`,{name:hp(t.party(e.by)),file:gr(e.name)}):(e.kind,null);default:return e.type,null}}
-;function _p({model:e}){return G(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return G(`div`,{class:`message theirs last ${r?.role??``}`,children:[G(fu,{name:r?.nick??``,highlighted:r?.role!==`customer`}),G(`div`,{class:`what`,children:[G(`div`,{class:n?`author`:`unseen`,children:V(`talk.typing`,{name:hp(r)})}),n?G(`span`,{class:`preview`,dir:`auto`,children:n}):G(`span`,{class:`dots`,"aria-hidden":`true`,children:[G(`i`,{}),G(`i`,{}),G(`i`,{})]})]})]},t)})})}
-function em({label:e,by:t,model:n}){return e?G(`p`,{class:`author`,children:e}):G(`span`,{class:`unseen`,children:[n.isMine(t)?V(`talk.you`):hp(n.parties.value.get(t??0)),`: `]})}
-function tm({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
-,s=tf(i,({section:e=``})=>e)
+;return G(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[G(`div`,{class:`what`,...s?{tabIndex:0}:{},children:G(`p`,{class:`text`,dir:`auto`,children:G(lp,{text:a.frame.content?tf(o,a.frame.content):o})})}),s?G(hp,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):G(`span`,{class:`at state`,children:[G(eu,{size:`small`}),V(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
+function hp({entry:e,reason:t,model:n,onEdit:r}){return G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:t}),e.frame.text!==void 0&&G(q,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:V(`talk.takeBack`)}),G(q,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:V(`talk.throwAway`)})]})}
+var gp={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
+;function _p(e){return gr(e?.nick||V(`talk.someone`))}
+var em=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
+;return t.isMine(n)||!r||r.role===`flow`?null:V(e,{name:_p(r)})}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return V(`talk.retracted`);case`closed`:return V(gp[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?V(`talk.renamed`,{name:gr(e.nick)}):e.kind===`file`?V(`talk.file`,{name:_p(t.party(e.by)),file:gr(e.name)}):(e.kind,null);default:return e.type,null}}
+;function tm({model:e}){return G(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
+;return G(`div`,{class:`message theirs last ${r?.role??``}`,children:[G(pu,{name:r?.nick??``,highlighted:r?.role!==`customer`}),G(`div`,{class:`what`,children:[G(`div`,{class:n?`author`:`unseen`,children:V(`talk.typing`,{name:_p(r)})}),n?G(`span`,{class:`preview`,dir:`auto`,children:n}):G(`span`,{class:`dots`,"aria-hidden":`true`,children:[G(`i`,{}),G(`i`,{}),G(`i`,{})]})]})]},t)})})}
+function nm({label:e,by:t,model:n}){return e?G(`p`,{class:`author`,children:e}):G(`span`,{class:`unseen`,children:[n.isMine(t)?V(`talk.you`):_p(n.parties.value.get(t??0)),`: `]})}
+function rm({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
+,s=nf(i,({section:e=``})=>e)
 ,c=e=>s.map(([t,n])=>G(`div`,{class:`picks ${r}`,...t?{role:`group`,"aria-label":t}:{},children:[t&&G(`b`,{class:`section`,children:t}),n.map(e)]},t))
 ;return n?a?G(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
 let t=new FormData(e.currentTarget).getAll(`picked`).map(String)
-;t.length&&im(()=>n({picked:t}))(e)
-},children:[c(e=>G(`label`,{class:`reply`,children:[G(`input`,{type:`checkbox`,name:`picked`,value:e.id}),G(nm,{item:e})]},e.id)),G(q,{type:`submit`,primary:!0,children:o||V(`write.send`)})]}):G(`div`,{class:`rich`,children:c(e=>G(`button`,{type:`button`,class:`reply`,onClick:im(()=>n({picked:[e.id??``]})),children:[G(nm,{item:e}),G(eu,{mirror:!0})]},e.id))}):G(x,{children:c(e=>G(rm,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
-var nm=({item:{title:e,text:t}})=>G(`span`,{class:`grow`,dir:`auto`,children:[G(`b`,{children:e}),t&&G(`span`,{class:`soft`,children:t})]})
-;function rm({item:e,isPicked:t}){return G(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&G(ml,{size:`small`}),e.title]})}
-var im=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
+;t.length&&om(()=>n({picked:t}))(e)
+},children:[c(e=>G(`label`,{class:`reply`,children:[G(`input`,{type:`checkbox`,name:`picked`,value:e.id}),G(im,{item:e})]},e.id)),G(q,{type:`submit`,primary:!0,children:o||V(`write.send`)})]}):G(`div`,{class:`rich`,children:c(e=>G(`button`,{type:`button`,class:`reply`,onClick:om(()=>n({picked:[e.id??``]})),children:[G(im,{item:e}),G(tu,{mirror:!0})]},e.id))}):G(x,{children:c(e=>G(am,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
+var im=({item:{title:e,text:t}})=>G(`span`,{class:`grow`,dir:`auto`,children:[G(`b`,{children:e}),t&&G(`span`,{class:`soft`,children:t})]})
+;function am({item:e,isPicked:t}){return G(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&G(hl,{size:`small`}),e.title]})}
+var om=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
 ;e(),n?.focus({preventScroll:!0})
 }
-;function am({content:e,pictures:t}){return G(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>G(`div`,{class:`slide`,children:[t&&G(lm,{url:i??(e.type===`media`?a:void 0)}),a?G(cm,{url:a,title:n||sm(a)}):G(om,{title:n,file:o}),r&&G(`span`,{class:`soft`,dir:`auto`,children:G(sp,{text:r})})]},s))})}
-var om=({title:e,file:t})=>G(`span`,{class:`row`,"data-file":t,children:[G(cu,{}),G(`b`,{dir:`auto`,children:e})]})
-,sm=e=>{let t=hf(e)
+;function sm({content:e,pictures:t}){return G(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>G(`div`,{class:`slide`,children:[t&&G(dm,{url:i??(e.type===`media`?a:void 0)}),a?G(um,{url:a,title:n||lm(a)}):G(cm,{title:n,file:o}),r&&G(`span`,{class:`soft`,dir:`auto`,children:G(lp,{text:r})})]},s))})}
+var cm=({title:e,file:t})=>G(`span`,{class:`row`,"data-file":t,children:[G(lu,{}),G(`b`,{dir:`auto`,children:e})]})
+,lm=e=>{let t=gf(e)
 ;return t?new URL(t).host:e}
-;function cm({url:e,title:t}){return/^https:\/\//i.test(e)?G(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[G(nu,{size:`small`}),G(`span`,{class:`grow`,dir:`auto`,children:t}),G(eu,{mirror:!0})]}):G(`span`,{dir:`auto`,children:t})}
-function lm({url:e}){return!e||!/^https:\/\//i.test(e)?null:G(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
+;function um({url:e,title:t}){return/^https:\/\//i.test(e)?G(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[G(ru,{size:`small`}),G(`span`,{class:`grow`,dir:`auto`,children:t}),G(tu,{mirror:!0})]}):G(`span`,{dir:`auto`,children:t})}
+function dm({url:e}){return!e||!/^https:\/\//i.test(e)?null:G(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
 }})}
-var um={email:`email`,phone:`tel`,date:`date`}
-,dm={email:`email`,phone:`tel`}
-,fm=({at:e=``,minutes:t})=>t?`${H(e)} – ${H(Date.parse(e)+t*6e4)}`:H(e)
-,pm={quick_replies:tm,list:tm,time:function({content:e,given:t,pick:n}){return G(`div`,{class:`rich`,children:tf(e.items,({at:e=``})=>gi(e)).map(([e,r])=>G(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[G(`b`,{class:`section`,children:e}),r.map(e=>n?G(`button`,{type:`button`,class:`reply`,title:mi(e.at??``),onClick:im(()=>n({picked:[e.id??``]})),children:fm(e)},e.id):G(rm,{item:{title:fm(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return G(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>G(`li`,{class:`slide`,children:[r&&G(lm,{url:a}),G(`b`,{dir:`auto`,children:e}),i&&G(`span`,{class:`soft`,dir:`auto`,children:G(sp,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?G(cm,{url:i,title:r},r):n?G(`button`,{type:`button`,class:`reply`,onClick:im(()=>n({picked:[e]})),children:r},e):G(rm,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
+var fm={email:`email`,phone:`tel`,date:`date`}
+,pm={email:`email`,phone:`tel`}
+,mm=({at:e=``,minutes:t})=>t?`${H(e)} – ${H(Date.parse(e)+t*6e4)}`:H(e)
+,hm={quick_replies:rm,list:rm,time:function({content:e,given:t,pick:n}){return G(`div`,{class:`rich`,children:nf(e.items,({at:e=``})=>gi(e)).map(([e,r])=>G(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[G(`b`,{class:`section`,children:e}),r.map(e=>n?G(`button`,{type:`button`,class:`reply`,title:mi(e.at??``),onClick:om(()=>n({picked:[e.id??``]})),children:mm(e)},e.id):G(am,{item:{title:mm(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return G(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>G(`li`,{class:`slide`,children:[r&&G(dm,{url:a}),G(`b`,{dir:`auto`,children:e}),i&&G(`span`,{class:`soft`,dir:`auto`,children:G(lp,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?G(um,{url:i,title:r},r):n?G(`button`,{type:`button`,class:`reply`,onClick:om(()=>n({picked:[e]})),children:r},e):G(am,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
 ;return n?G(`form`,{class:`rich slide`,onSubmit:e=>{e.preventDefault();
 let t=[...new FormData(e.currentTarget)].map(([e,t])=>[e,String(t).trim()])
 ,r=Object.fromEntries(t.filter(([,e])=>e))
-;Object.keys(r).length&&im(()=>n({values:r}))(e)
-},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>G(du,{name:e,label:t,hint:n??(i?void 0:V(`form.optional`)),required:i,type:um[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:dm[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:V(`form.choose`)},e)),G(q,{type:`submit`,primary:!0,children:i||V(`write.send`)})]}):G(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>G(`div`,{children:[G(`dt`,{dir:`auto`,children:n}),G(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:am,media:am}
-;function mm({content:e,given:t,pick:n,pictures:r=!1}){let i=pm[e.type]
+;Object.keys(r).length&&om(()=>n({values:r}))(e)
+},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>G(fu,{name:e,label:t,hint:n??(i?void 0:V(`form.optional`)),required:i,type:fm[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:pm[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:V(`form.choose`)},e)),G(q,{type:`submit`,primary:!0,children:i||V(`write.send`)})]}):G(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>G(`div`,{children:[G(`dt`,{dir:`auto`,children:n}),G(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:sm,media:sm}
+;function gm({content:e,given:t,pick:n,pictures:r=!1}){let i=hm[e.type]
 ;return i?G(i,{content:e,given:t,pick:n,pictures:r}):null}
-function hm({event:e,model:t,customer:n}){let{content:r,seq:i}=e
+function _m({event:e,model:t,customer:n}){let{content:r,seq:i}=e
 ;if(!r)return null;let a=t.outbox.value.find(({frame:e,state:t})=>e.answer?.to===i&&t!==`refused`)
 ,o=t.answers.value.get(i)??a?.frame.answer
-;if(!n)return G(mm,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
-;return s&&![`cards`,`link`,`media`].includes(r.type)?null:G(mm,{content:r,given:o,pick:s?void 0:e=>n(_d(r,e),{to:i,...e}),pictures:!0})}
-var gm=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
-,_m=`↩ `
-,eh=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
-;function th({text:e}){let t=e=>G(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>G(`td`,{children:G(sp,{text:e})},t))})
-;return G(`div`,{class:`text`,dir:`auto`,children:e.split(eh).map((e,n)=>n%2==1&&/\S\t/.test(e)?G(`table`,{children:G(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):G(sp,{text:e},n))})}
-function nh({event:e,model:t,original:n,shown:r=e.text}){var i
+;if(!n)return G(gm,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
+;return s&&![`cards`,`link`,`media`].includes(r.type)?null:G(gm,{content:r,given:o,pick:s?void 0:e=>n(ef(r,e),{to:i,...e}),pictures:!0})}
+var eh=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
+,th=`↩ `
+,nh=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
+;function rh({text:e}){let t=e=>G(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>G(`td`,{children:G(lp,{text:e})},t))})
+;return G(`div`,{class:`text`,dir:`auto`,children:e.split(nh).map((e,n)=>n%2==1&&/\S\t/.test(e)?G(`table`,{children:G(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):G(lp,{text:e},n))})}
+function ih({event:e,model:t,original:n,shown:r=e.text}){var i
 ;let a=n&&t.originals.value.get(e.seq)
 ,o=t.party(e.by)?.role
 ,s=e.by===void 0||o!==void 0&&o!==`customer`
@@ -1465,44 +1468,44 @@ function nh({event:e,model:t,original:n,shown:r=e.text}){var i
 
 `)
 ,n=[]
-;for(;gm.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
+;for(;eh.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
 return[t.join(`
 
 `),n.join(`
 
 `)]}(l):[l,``]
-;return G(x,{children:[c&&!s?G(th,{text:l}):G(lp,{text:d,markdown:s}),((i=f)?i.split(`
+;return G(x,{children:[c&&!s?G(rh,{text:l}):G(dp,{text:d,markdown:s}),((i=f)?i.split(`
 
 `):[]).map(e=>{let[t=``,...n]=e.split(`
 `)
-,r=t.startsWith(_m)
+,r=t.startsWith(th)
 ,i=n.map(e=>e.replace(/^> ?/,``)).join(`
 `)
-;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>G(`div`,{class:`forwarded`,children:[G(lp,{text:e,markdown:!1}),t.text&&G(lp,{...t})]},n)),a&&G(`p`,{class:`original`,children:n(a.until)})]})}
-var rh=({at:e})=>G(`time`,{dateTime:e,title:mi(e),children:H(e)})
-;function ih({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
-;if(r!==null)return G(oh,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
+;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>G(`div`,{class:`forwarded`,children:[G(dp,{text:e,markdown:!1}),t.text&&G(dp,{...t})]},n)),a&&G(`p`,{class:`original`,children:n(a.until)})]})}
+var ah=({at:e})=>G(`time`,{dateTime:e,title:mi(e),children:H(e)})
+;function oh({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
+;if(r!==null)return G(ch,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
 ,u=o.type===`message`?o.content:void 0
-,d=o.type===`message`&&G(hm,{event:o,model:t,customer:n})
+,d=o.type===`message`&&G(_m,{event:o,model:t,customer:n})
 ,f=!l||l.role===`bot`||l.role===`flow`
-;return G(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?G(fu,{name:l?.nick??``,highlighted:!f,...f?{icon:su}:{}}):G(`span`,{class:`face none`})),G(`div`,{class:`what`,children:[G(em,{label:i,by:o.by,model:t}),G(nh,{event:o,model:t,original:a,shown:u?ef(o.text,u):cd(o)}),!n&&d]}),n&&d,G(`span`,{class:`at`,children:[s&&G(ah,{seq:o.seq,model:t}),G(rh,{at:ld(o)})]})]})}
-function ah({seq:e,model:t}){let n=t.read.value>=e
-;return G(x,{children:[G(n?gl:ml,{size:`small`}),G(`span`,{class:`mark`,children:V(n?`talk.read`:`talk.sent`)})]})}
-function oh({event:e,to:t,...n}){return G(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[G(hl,{}),G(`div`,{class:`what`,children:[G(`b`,{children:t}),G(nh,{event:e,...n})]}),G(`span`,{class:`at`,children:G(rh,{at:ld(e)})})]})}
-function sh({event:e,model:t}){let{url:n}=e
-;return G(`p`,{class:`event`,"data-seq":e.seq,children:[V(`talk.shared`,{name:t.isMine(e.by)?V(`talk.you`):hp(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?G(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):G(`span`,{dir:`auto`,children:n})]})}
-var ch=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function lh({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
+;return G(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?G(pu,{name:l?.nick??``,highlighted:!f,...f?{icon:cu}:{}}):G(`span`,{class:`face none`})),G(`div`,{class:`what`,children:[G(nm,{label:i,by:o.by,model:t}),G(ih,{event:o,model:t,original:a,shown:u?tf(o.text,u):ld(o)}),!n&&d]}),n&&d,G(`span`,{class:`at`,children:[s&&G(sh,{seq:o.seq,model:t}),G(ah,{at:ud(o)})]})]})}
+function sh({seq:e,model:t}){let n=t.read.value>=e
+;return G(x,{children:[G(n?_l:hl,{size:`small`}),G(`span`,{class:`mark`,children:V(n?`talk.read`:`talk.sent`)})]})}
+function ch({event:e,to:t,...n}){return G(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[G(gl,{}),G(`div`,{class:`what`,children:[G(`b`,{children:t}),G(ih,{event:e,...n})]}),G(`span`,{class:`at`,children:G(ah,{at:ud(e)})})]})}
+function lh({event:e,model:t}){let{url:n}=e
+;return G(`p`,{class:`event`,"data-seq":e.seq,children:[V(`talk.shared`,{name:t.isMine(e.by)?V(`talk.you`):_p(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?G(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):G(`span`,{dir:`auto`,children:n})]})}
+var uh=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
+;function dh({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
 ,p=t.isMine(d)
 ,m=R(!1)
 ,h=()=>t.files?.link(u,!0).then(({url:e})=>{m.value=!1,location.assign(`${e}?download=1`)
 },()=>m.value=!0)
-,g=ch.includes(l)&&!!t.files&&!m.value
-;return G(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&G(hl,{}),!r&&!p&&G(fu,{name:t.party(d)?.nick??``,highlighted:!0}),G(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?G(`b`,{children:r}):G(em,{label:i,by:d,model:t}),n?G(`p`,{class:`soft`,children:V(`file.gone`,{file:gr(s)})}):g?G(uh,{seq:u,name:s,model:t,onError:()=>m.value=!0}):G(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[G(cu,{size:`large`}),G(`span`,{class:`cut`,dir:`auto`,children:s}),G(`span`,{class:`soft`,children:ci(c)}),t.files&&G(ru,{}),t.files&&G(`span`,{class:`unseen`,children:V(`file.save`)})]}),o,m.value&&!n&&G(`p`,{class:`trouble`,children:V(`file.trouble`)})]}),G(`span`,{class:`at`,children:[p&&!r&&!n&&G(ah,{seq:u,model:t}),G(`time`,{dateTime:f,title:mi(f),children:H(f)}),!n&&t.files?.through===``&&(p||a)&&G(dh,{seq:u,name:s,model:t})]})]})}
-function uh({seq:e,name:t,model:n,onError:r}){let i=R(``)
+,g=uh.includes(l)&&!!t.files&&!m.value
+;return G(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&G(gl,{}),!r&&!p&&G(pu,{name:t.party(d)?.nick??``,highlighted:!0}),G(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?G(`b`,{children:r}):G(nm,{label:i,by:d,model:t}),n?G(`p`,{class:`soft`,children:V(`file.gone`,{file:gr(s)})}):g?G(fh,{seq:u,name:s,model:t,onError:()=>m.value=!0}):G(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[G(lu,{size:`large`}),G(`span`,{class:`cut`,dir:`auto`,children:s}),G(`span`,{class:`soft`,children:ci(c)}),t.files&&G(iu,{}),t.files&&G(`span`,{class:`unseen`,children:V(`file.save`)})]}),o,m.value&&!n&&G(`p`,{class:`trouble`,children:V(`file.trouble`)})]}),G(`span`,{class:`at`,children:[p&&!r&&!n&&G(sh,{seq:u,model:t}),G(`time`,{dateTime:f,title:mi(f),children:H(f)}),!n&&t.files?.through===``&&(p||a)&&G(ph,{seq:u,name:s,model:t})]})]})}
+function fh({seq:e,name:t,model:n,onError:r}){let i=R(``)
 ,a=R(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
-;rt(()=>void o(!1),[e]);
+;A(()=>void o(!1),[e]);
 let s=t=>{if(t.button>1)return;t.preventDefault();
 let i=window.open(`about:blank`)
 ;i&&(i.opener=null),n.files?.link(e,!0).then(e=>i?i.location.replace(e.url):location.assign(`${e.url}?download=1`),()=>{i?.close(),r()
@@ -1511,35 +1514,35 @@ let i=window.open(`about:blank`)
 ,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
 ;return G(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":V(`file.open`,{file:gr(t)}),children:G(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
-function dh({seq:e,name:t,model:n}){let r=R(!1)
+function ph({seq:e,name:t,model:n}){let r=R(!1)
 ,i=()=>r.value=!1
-;return G(x,{children:[G(q,{bare:!0,small:!0,iconLabel:V(`file.options`,{file:gr(t)}),icon:pl,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&G(q,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:V(`file.sure`)})]})}
-var fh=F(Date.now())
-;setInterval(()=>{new Date().getDate()!==new Date(fh.value).getDate()&&(fh.value=Date.now())
+;return G(x,{children:[G(q,{bare:!0,small:!0,iconLabel:V(`file.options`,{file:gr(t)}),icon:ml,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&G(q,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:V(`file.sure`)})]})}
+var mh=F(Date.now())
+;setInterval(()=>{new Date().getDate()!==new Date(mh.value).getDate()&&(mh.value=Date.now())
 },3e4);
-function ph({at:e}){return G(`p`,{class:`day`,children:gi(e,fh.value)})}
-var mh=e=>`e${e.seq}`
-;function hh(e,{model:t,describe:n,unread:r}){let i=[]
+function hh({at:e}){return G(`p`,{class:`day`,children:gi(e,mh.value)})}
+var gh=e=>`e${e.seq}`
+;function _h(e,{model:t,describe:n,unread:r}){let i=[]
 ,a=new Set(e.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
 ,o
 ;for(let s
- of e){let e=gh(s,t,n,a)
-;e&&(o&&hi(ld(o),ld(s))===0||i.push({kind:`day`,key:`d${s.seq}`,at:ld(s)}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),_h(i.at(-1),e),i.push(e),o=s)
+ of e){let e=eg(s,t,n,a)
+;e&&(o&&hi(ud(o),ud(s))===0||i.push({kind:`day`,key:`d${s.seq}`,at:ud(s)}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),tg(i.at(-1),e),i.push(e),o=s)
 }return i}
-function gh(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:mh(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:mh(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:mh(e),event:e,isGone:r.has(e.seq)};let i=n(e)
-;return i===null?null:{kind:`line`,key:mh(e),event:e,text:i}}
-function _h(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
+function eg(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:gh(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:gh(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:gh(e),event:e,isGone:r.has(e.seq)};let i=n(e)
+;return i===null?null:{kind:`line`,key:gh(e),event:e,text:i}}
+function tg(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
 ,r=Date.parse(t.event.at)-Date.parse(e.event.at)<6e4
 ;n&&r&&(e.last=!1)
 }
-var eg=120
-,tg=80
-;function ng({model:e,events:t=e.events,Row:n=rg,fold:r=e=>e,limit:i,describe:a=gp,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=at(null)
-,g=at(!0)
-,_=at(0)
-,v=at(0)
-,y=R(eg)
-,b=ot(()=>I(()=>(e.parties.value,r(hh(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
+var ng=120
+,rg=80
+;function ig({model:e,events:t=e.events,Row:n=ag,fold:r=e=>e,limit:i,describe:a=em,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=j(null)
+,g=j(!0)
+,_=j(0)
+,v=j(0)
+,y=R(ng)
+,b=ot(()=>I(()=>(e.parties.value,r(_h(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
 ,x=ot(()=>I(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
 ,S=b.value.slice(-y.value-d)
 ,ee=S.length<b.value.length
@@ -1547,11 +1550,11 @@ var eg=120
 ;e&&g.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
 }
 ,w=()=>{let{current:e}=h
-;e&&ee&&(v.current=e.scrollHeight-e.scrollTop,y.value+=eg)
+;e&&ee&&(v.current=e.scrollHeight-e.scrollTop,y.value+=ng)
 }
-;return it(()=>{h.current&&v.current&&(h.current.scrollTop=h.current.scrollHeight-v.current),v.current=0
-},[y.value]),it(()=>{x&&(g.current=!0)
-},[x]),it(C),it(()=>void(np.peek()?Promise.resolve():ip??=ap()),[]),rt(()=>{let{current:e}=h
+;return at(()=>{h.current&&v.current&&(h.current.scrollTop=h.current.scrollHeight-v.current),v.current=0
+},[y.value]),at(()=>{x&&(g.current=!0)
+},[x]),at(C),at(()=>void sp(),[]),A(()=>{let{current:e}=h
 ;if(!e)return;let t=new ResizeObserver(C)
 ;t.observe(e);
 for(let n
@@ -1559,89 +1562,89 @@ for(let n
 return()=>t.disconnect()},[d]),G(`section`,{class:`roll`,ref:h,onScroll:()=>{let{current:e}=h
 ;if(!e)return;let t=e.scrollTop<_.current
 ;_.current=e.scrollTop;
-let n=e.scrollHeight-e.scrollTop-e.clientHeight<tg
-;g.current=n||g.current&&!t,e.scrollTop<tg?w():g.current&&y.value>eg&&(y.value=eg)
+let n=e.scrollHeight-e.scrollTop-e.clientHeight<rg
+;g.current=n||g.current&&!t,e.scrollTop<rg?w():g.current&&y.value>ng&&(y.value=ng)
 },tabIndex:0,role:`group`,"aria-label":V(`talk.messages`),children:G(`div`,{class:s?`flow authored`:`flow`,children:[ee&&G(`button`,{type:`button`,class:`button bare earlier`,onClick:w,children:V(`talk.earlier`)}),!ee&&p,G(`div`,{class:`log`,id:f,role:`log`,"aria-label":V(`talk.messages`),"aria-relevant":`additions`,children:S.map(t=>G(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),m]})})}
-function rg({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return G(ph,{at:e.at});case`new`:return G(`p`,{class:`fresh`,children:V(`talk.new`)});case`line`:return G(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return G(sh,{event:e.event,model:t});case`file`:return G(lh,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return G(ih,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var ig={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.phone":`Your phone number`,"file.lost":`Not sent. Please attach it again.`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
-,J=_r({...r,...ig},ai)
-,ag=512
-,og=5e3
-,sg=F(!ll)
-,cg=F(null)
-,lg=F(!1)
+function ag({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return G(hh,{at:e.at});case`new`:return G(`p`,{class:`fresh`,children:V(`talk.new`)});case`line`:return G(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return G(lh,{event:e.event,model:t});case`file`:return G(dh,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return G(oh,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+var og={"home.search":`Search for an answer`,"home.write":`Send us a message`,"home.earlier":`Your conversations`,"home.chat":`Conversation`,"home.open":`Open`,"home.articles":`Articles`,"home.nothing":`No article found. Try other words, or send us a message.`,"home.failed":`Search is not available right now. You can still send us a message.`,"home.unopened":`This conversation could not be opened. Please try again.`,"home.back":`Back`,"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.phone":`Your phone number`,"file.lost":`Not sent. Please attach it again.`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.busy":`We are very busy right now. Your message is kept, and we keep trying.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
+,J=_r({...r,...og},ai)
+,sg=512
+,cg=5e3
+,lg=F(!ll)
+,ug=F(null)
+,dg=F(!1)
 ,Y=F({})
-,ug=F({})
-,dg=F(``)
+,fg=F({})
+,pg=F(``)
 ;function X(e,t={}){let n={holdfast:e,service:W.service,...t}
 ;sl&&window.parent.postMessage(n,`*`),cl?.postMessage(JSON.stringify(n))
 }
-function fg(e){window.addEventListener(`message`,({source:t,data:n})=>ll&&t===window.parent&&n&&e(n))
+function mg(e){window.addEventListener(`message`,({source:t,data:n})=>ll&&t===window.parent&&n&&e(n))
 }
-fg(e=>{e.holdfast===`shown`&&(sg.value=e.on),e.holdfast===`device`&&cl&&(cg.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&cl&&(lg.value=e.on),e.holdfast===`page`&&(dg.value=String(e.page).slice(0,ag))
+mg(e=>{e.holdfast===`shown`&&(lg.value=e.on),e.holdfast===`device`&&cl&&(ug.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&cl&&(dg.value=e.on),e.holdfast===`page`&&(pg.value=String(e.page).slice(0,sg))
 });
-async function pg(e){let t=e instanceof U&&e.code
+async function hg(e){let t=e instanceof U&&e.code
 ;if(!cl||t!==`identity_bad`&&t!==`identity_required`)return!1;let n=Y.peek().token
 ;return new Promise(e=>{let r=Y.subscribe(({token:t})=>{t!==n&&e(!!t&&(!n||uc(t)===uc(n)))
 })
 ;setTimeout(()=>{r(),e(!1)
-},og),X(`identity_needed`,{code:t})
+},cg),X(`identity_needed`,{code:t})
 })}
-var mg=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
-,hg=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
-;function gg({resume:e,invitation:t},n){return n instanceof U?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):ui(n.details):ui({})}
-var _g=`push.${W.service}`
-,e_=F(null)
-;async function t_(e){e?.vapid_key&&`PushManager`in window&&(e_.value=await B(()=>import(`./notify-subscription.js`),[],import.meta.url))
+var gg=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
+,_g=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
+;function e_({resume:e,invitation:t},n){return n instanceof U?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):ui(n.details):ui({})}
+var t_=`push.${W.service}`
+,n_=F(null)
+;async function r_(e){e?.vapid_key&&`PushManager`in window&&(n_.value=await B(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var n_=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(_g),L(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var i_=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(t_),L(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
 let t=this.choice.peek()
 ;t&&this.send(t,!0)
 }
-reset(){this.conversation=null,this.choice.value=this.store.get(_g),this.hasFailed.value=!1
+reset(){this.conversation=null,this.choice.value=this.store.get(t_),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,e_.value,this]
+async toggle(){let[e,t,{key:n}]=[this.choice.value,n_.value,this]
 ;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(sl?t?.subscribeInWindow():t?.subscribe(n))
 ;e&&this.choose({device:ua(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
-choose(e){this.choice.value=e,e?this.store.set(_g,e):this.store.remove(_g)
+choose(e){this.choice.value=e,e?this.store.set(t_,e):this.store.remove(t_)
 }
 send({device:e,subscription:t},n){this.conversation?.registerDevice(n?{kind:`web`,...t}:null,e).catch(({status:e})=>{e===422&&(this.choose(null),this.hasFailed.value=!0)
 })
 }
 }
 ,Z=new lc(`localStorage`,`holdfast.`)
-,r_=e=>function(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+,a_=e=>function(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
 let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
-return new gc(e)}({urls:[rf.href],service:W.service,storage:Z.area,...e})
-,Q=r_()
-,i_=(e=W.service)=>Q.visits().get(e)??null
-,a_=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-,o_=e=>/^field\.[^/]+$/.test(e)?W.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
-;function s_(e){let t=Z.keys(``)
-,n=[...new Set([...Q.visits().keys(),...t.flatMap(e=>o_(e)??[])])].filter(e)
+return new gc(e)}({urls:[af.href],service:W.service,storage:Z.area,...e})
+,Q=a_()
+,o_=(e=W.service)=>Q.visits().get(e)??null
+,s_=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,c_=e=>/^field\.[^/]+$/.test(e)?W.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
+;function l_(e){let t=Z.keys(``)
+,n=[...new Set([...Q.visits().keys(),...t.flatMap(e=>c_(e)??[])])].filter(e)
 ;Q.reset(n);
 for(let e
- of t)n.includes(o_(e)??``)&&Z.remove(e);
+ of t)n.includes(c_(e)??``)&&Z.remove(e);
 return n}
-var c_=5e3
-,l_=100
-,u_=class{constructor(e){this.key=`page.${W.service}`,this.store=e
+var u_=5e3
+,d_=100
+,f_=class{constructor(e){this.key=`page.${W.service}`,this.store=e
 }
 created(e,t){this.store.set(this.key,{session:e,page:t,count:1,at:Date.now()})
 }
 report({session:e,access:t},n){this.stop();
 let r=this.store.get(this.key)
 ,i=r?.session===e?r:{session:e,page:``,count:0,at:0}
-;if(i.page===n||i.count>=l_)return;let a=Math.min(i.at+c_-Date.now(),c_)
+;if(i.page===n||i.count>=d_)return;let a=Math.min(i.at+u_-Date.now(),u_)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
 let r={id:ua(),set:{"customer.page":n}}
@@ -1651,7 +1654,7 @@ let r={id:ua(),set:{"customer.page":n}}
 stop(){clearTimeout(this.timer)
 }
 }
-,d_=class{constructor(e,t){this.announced=new lc(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new lc(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,p_=class{constructor(e,t){this.announced=new lc(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new lc(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
@@ -1665,78 +1668,78 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,f_=`*`
-,p_=`owner.${W.service}`
-,m_=F(!1)
+,m_=`*`
+,h_=`owner.${W.service}`
+,g_=F(!1)
 ,$=F(``)
-,h_=F(0)
-,g_=window.name===`holdfast-loader`||!!cl
-,__=0
-,e1=e=>e?uc(e):``
-,t1=()=>e1(Y.peek().token)
-,n1=e=>i_(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
-,r1=(e,t=0)=>e<t&&t<=Date.now()
-,i1=e=>/^holdfast\.(question|draft|field)\./.test(e)&&o_(e.slice(Z.prefix.length))===W.service
-;function a1(){let e=i_()
-;return(e?e.subject||!Z.get(p_)?.hasGuest:rd(Z,i1))&&n1(W.service)!==t1()?n1(W.service):``}
-function o1(){$.value=$.peek()||a1()
+,__=F(0)
+,e1=window.name===`holdfast-loader`||!!cl
+,t1=0
+,n1=e=>e?uc(e):``
+,r1=()=>n1(Y.peek().token)
+,i1=e=>o_(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
+,a1=(e,t=0)=>e<t&&t<=Date.now()
+,o1=e=>/^holdfast\.(question|draft|field)\./.test(e)&&c_(e.slice(Z.prefix.length))===W.service
+;function s1(){let e=o_()
+;return(e?e.subject||!Z.get(h_)?.hasGuest:id(Z,o1))&&i1(W.service)!==r1()?i1(W.service):``}
+function c1(){$.value=$.peek()||s1()
 }
-var s1=W.invited??W.resume
-,c1=s1&&a1()?`invited.${s1.session}`:W.service
-;function l1(){let e=`field.${c1}/`
-;id(t=>t.startsWith(Z.prefix+e)),Z.clear(e)
+var l1=W.invited??W.resume
+,u1=l1&&s1()?`invited.${l1.session}`:W.service
+;function d1(){let e=`field.${u1}/`
+;ad(t=>t.startsWith(Z.prefix+e)),Z.clear(e)
 }
-var u1=({subject:e})=>!t1()||e===``||e===t1()
-;function d1(){Y.value={},ug.value={}
+var f1=({subject:e})=>!r1()||e===``||e===r1()
+;function p1(){Y.value={},fg.value={}
 }
-var f1=new d_(`customer`,e=>{let t=t=>!!t&&[f_,t].includes(e)
-;id(e=>t(o_(e.slice(Z.prefix.length)))),t(W.service)&&(t1()&&t1()===n1(W.service)||d1(),h_.value+=1,$.peek()&&($.value=a1()))
+var m1=new p_(`customer`,e=>{let t=t=>!!t&&[m_,t].includes(e)
+;ad(e=>t(c_(e.slice(Z.prefix.length)))),t(W.service)&&(r1()&&r1()===i1(W.service)||p1(),__.value+=1,$.peek()&&($.value=s1()))
 })
-;function p1(){g_||m_.peek()||(s1||o1(),m_.value=!0)
+;function h1(){e1||g_.peek()||(l1||c1(),g_.value=!0)
 }
-function m1(){s_(e=>e===W.service||e.startsWith(`invited.`));
-let e=[Y.value,ug.value]
-;f1.announce(W.service),[Y.value,ug.value]=e
+function g1(){l_(e=>e===W.service||e.startsWith(`invited.`));
+let e=[Y.value,fg.value]
+;m1.announce(W.service),[Y.value,fg.value]=e
 }
-var h1=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-;async function g1(e,t){let{events:n}=e.getSnapshot()
+var _1=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+;async function e0(e,t){let{events:n}=e.getSnapshot()
 ;if(!n.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`))return!1;let r={...e.access,body:{id:ua(),text:t}}
 ;return!!await Q.call(`POST /v1/sessions/{session}/messages`,r).catch(()=>null)}
-var _1=e=>`link.${e}/previous`
-;function e0(e,{session:t,access:n,party:r},i){Z.set(_1(e),{session:t,token:n.token,party:r,next:i})
+var t0=e=>`link.${e}/previous`
+;function n0(e,{session:t,access:n,party:r},i){Z.set(t0(e),{session:t,token:n.token,party:r,next:i})
 }
-function t0({events:e,parties:t}){return e.some(e=>e.type===`data`&&e.set?.[`system.deferred`])&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
-var n0=F(Z.get(`sound`)??!0)
-;L(()=>Z.set(`sound`,n0.value));
-var r0=null
-;function i0(e,t,n){let r=e.createOscillator()
+function r0({events:e,parties:t}){return e.some(e=>e.type===`data`&&e.set?.[`system.deferred`])&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
+var i0=F(Z.get(`sound`)??!0)
+;L(()=>Z.set(`sound`,i0.value));
+var a0=null
+;function o0(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var a0=6e4
-,o0=1e3
-,s0=({at:e})=>Q.clock.now()-Date.parse(e)<a0
-,c0=()=>sg.value&&!$.value&&document.visibilityState===`visible`
-,l0=()=>c0()&&(!!cl||document.hasFocus())
-,u0=class{constructor(){this.count=F(0),this.preview=F(void 0),this.first=F(void 0),this.counted=0,this.appearedAt=0
+var s0=6e4
+,c0=1e3
+,l0=({at:e})=>Q.clock.now()-Date.parse(e)<s0
+,u0=()=>lg.value&&!$.value&&document.visibilityState===`visible`
+,d0=()=>u0()&&(!!cl||document.hasFocus())
+,f0=class{constructor(){this.count=F(0),this.preview=F(void 0),this.first=F(void 0),this.counted=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Q.clock.now()
 }
-isSeen(e){return l0()||c0()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+o0)}
+isSeen(e){return d0()||u0()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+c0)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&s0(t)
+,n=t&&t.seq>this.counted&&l0(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&function(){if(n0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{r0??=new AudioContext;
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&function(){if(i0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{a0??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])i0(r0,r0.currentTime+e,t)
+of[[0,660],[.12,880]])o0(a0,a0.currentTime+e,t)
 }catch{}}()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,d0=4
-,f0=24e4
-,p0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,p0=4
+,m0=24e4
+,h0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1753,8 +1756,8 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:ua(),sent:0})),this.r
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),rf).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+f0}),i}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),af).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+m0}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1762,14 +1765,14 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=d0&&e.status)throw e;a(0)
+,o=e=>{if(i++>=p0&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function m0(e,t){if(!e)return t?J(`reply.within`,{time:ea(t)}):J(`reply.soon`);let n=hi(Date.now(),e)
+;function g0(e,t){if(!e)return t?J(`reply.within`,{time:ea(t)}):J(`reply.soon`);let n=hi(Date.now(),e)
 ;return J(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:gi(e),time:H(e)})}
-var h0=class{constructor(){this.left=F(null)
+var _0=class{constructor(){this.left=F(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Q.clock.secondsUntil(e)
@@ -1779,257 +1782,274 @@ let t=()=>{this.left.value=Q.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,g0=[`customer`,`agent`,`supervisor`,`bot`]
-,_0=6e4
-,ev=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?h1.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new u0,this.idle=new h0,this.question=nd(Z,`question.${c1}`),this.text=nd(Z,`draft.${c1}`),this.comment=nd(Z,`draft.${c1}/comment`),this.partner=I(()=>this.model.value?(function(e){let t=new Map
+,ev=[`customer`,`agent`,`supervisor`,`bot`]
+,tv=6e4
+,nv=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?_1.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new f0,this.idle=new _0,this.question=rd(Z,`question.${u1}`),this.wantsForm=F(!!this.question.value),this.text=rd(Z,`draft.${u1}`),this.comment=rd(Z,`draft.${u1}/comment`),this.partner=I(()=>this.model.value?(function(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null})(this.model.value):null),this.canReopen=I(()=>{let e=this.state.value
-,t=!!this.service.value?.continue&&!!e&&(!!W.resume||t0(e))
-;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=I(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=I(()=>this.model.value&&function(e,t){let n=Z.get(_1(e))
-;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}(this.name,this.model.value.session)),this.isKept=I(()=>this.ended.value!==`token`&&(!!this.model.value||a_(i_()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new u_(Z),this.email=``,this.name=W.service,this.service=e,this.push=new n_(Z,e);
-let t=i_()
-,n=a_(t)&&t?.session===W.resume?.session?null:W.resume
+,t=!!this.service.value?.continue&&!!e&&(!!W.resume||r0(e))
+;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=I(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=I(()=>this.model.value&&function(e,t){let n=Z.get(t0(e))
+;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}(this.name,this.model.value.session)),this.isKept=I(()=>this.ended.value!==`token`&&(!!this.model.value||s_(o_()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new f_(Z),this.email=``,this.name=W.service,this.service=e,this.push=new i_(Z,e);
+let t=o_()
+,n=s_(t)&&t?.session===W.resume?.session?null:W.resume
 ,r=W.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!a_(i_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
-let i=i_(this.name)?.session
+;r&&(this.name=`invited.${r.session}`),n&&!s_(o_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+let i=o_(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
-;(i=i_(this.name)?.session)!==e&&this.elsewhere()
+;(i=o_(this.name)?.session)!==e&&this.elsewhere()
 });
 let{token:a}=Y.peek()
 ;Y.subscribe(e=>{let t=$.peek()
 ;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
-}),I(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),L(()=>this.updateUnread()),L(()=>{let[e,t]=[dg.value,this.conversation.value]
+}),I(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),L(()=>this.updateUnread()),L(()=>{let[e,t]=[pg.value,this.conversation.value]
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
-}),L(()=>{cg.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(cg.value).catch(console.error)
+}),L(()=>{ug.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(ug.value).catch(console.error)
 }),L(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>sg.value&&this.findReply(),_0),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),setInterval(()=>lg.value&&this.findReply(),tv),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
 get isInvited(){return this.name!==W.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||function(){let e=Z.get(p_)
-;e&&!t1()&&Z.set(p_,{...e,hasGuest:!0})
+begin(e){this.isInvited||function(){let e=Z.get(h_)
+;e&&!r1()&&Z.set(h_,{...e,hasGuest:!0})
 }(),this.enter(function(e,t){let{name:n,email:r,phone:i}=Y.value
-,a={...hg({name:n,email:r,phone:i}),...e.contact}
-,o={"customer.language":z.value.startsWith(`en`)&&ol[0]||z.value,...hg({"customer.page":dg.value}),...(e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t])))(ug.value),...e.data}
-;return{...hg({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&W.invited?{invitation:W.invited.invitation,invited:W.invited.session}:{}}}(e,this.isInvited))
+,a={..._g({name:n,email:r,phone:i}),...e.contact}
+,o={"customer.language":z.value.startsWith(`en`)&&ol[0]||z.value,..._g({"customer.page":pg.value}),...(e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t])))(fg.value),...e.data}
+;return{..._g({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&W.invited?{invitation:W.invited.invitation,invited:W.invited.session}:{}}}(e,this.isInvited))
 }
+async openEarlier(e){return await this.enter(void 0,!0,e),this.view.value===`talk`}
 say(e){let t=this.conversation.value
 ;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
 }
 again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
-;this.leave(),l1(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
+;this.leave(),d1(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
 
-`),this.elsewhere()
+`),this.wantsForm.value=!0,this.elsewhere()
 }
-reset(){this.leave(),this.push.reset(),this.trouble.value=``,this.elsewhere()
+reset(){this.leave(),this.push.reset(),this.wantsForm.value=!1,this.trouble.value=``,this.elsewhere()
 }
 async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
-let n=await g1(e,t)
+let n=await e0(e,t)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
 ;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
 }}
-async enter(e,t=!0){let n=i_(this.name)
-,r=e??(n?.session?null:n)
+async enter(e,t=!0,n=``){let r=o_(this.name)
+,i=e??(r?.session?null:r)
 ;this.client?.stop();
-let i=r_({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!c0(),onRetry:()=>this.request.value&&=`reconnecting`})
-;this.client=i,r&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
-try{let t=await(e?i.start(e):i.resume({preferStored:!0,anyOwner:!0}))
-;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),l1(),this.open(t);
-let a=n&&!r&&Y.peek().token&&await i.resume()
-;a&&a!==t&&this.client===i&&this.open(a)
-}catch(e){let n=t&&this.client===i&&await pg(e)
-;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=r.text??``),this.trouble.value=gg(r,e),this.show(null)
+let a=a_({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!u0(),onRetry:({code:e})=>this.request.value&&=e===`busy`?`busy`:`reconnecting`})
+;this.client=a,i&&(this.view.value=`starting`,this.wantsForm.value=!0,this.trouble.value=``,this.request.value=`connecting`);
+try{let t=await(e?a.start(e):a.resume({preferStored:!0,anyOwner:!0,session:n}))
+;if(!t||this.client!==a)return;i?this.pages.created(t.session,i.data?.[`customer.page`]??``):r||(this.text.value||=this.question.value),(i||!r)&&(this.question.value=``),d1(),this.open(t);
+let o=r&&!i&&Y.peek().token&&await a.resume()
+;o&&o!==t&&this.client===a&&this.open(o)
+}catch(e){if(t&&this.client===a&&await hg(e)&&this.client===a&&(i||n))return this.enter(i??void 0,!1,n);if(this.client!==a||!i)return;i.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=i.text??``),this.trouble.value=e_(i,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
 open(e){let t=this.conversation.peek()
-;t&&t.session!==e.session&&e0(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=i_(this.name)?.email??``,this.push.follow(e),this.show(e)
+;t&&t.session!==e.session&&n0(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=o_(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
 show(e){gt(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&(function(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=F(r())
 ,a=e=>I(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new p0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}})(e),this.request.value=``,this.view.value=e?`talk`:`form`
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new h0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}})(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),(e.type===`message`?g0.includes(n.party(e.by)?.role??``):e.type===`notice`?sd(e):e.type===`closed`)&&this.idle.over(),ad(e)!==null&&s0(e)&&l0()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),(e.type===`message`?ev.includes(n.party(e.by)?.role??``):e.type===`notice`?cd(e):e.type===`closed`)&&this.idle.over(),od(e)!==null&&l0(e)&&d0()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
 }
-leave(){this.conversation.value?.forget(),(e=>Z.remove(_1(e)))(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
+leave(){this.conversation.value?.forget(),(e=>Z.remove(t0(e)))(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
 }
-elsewhere(e=!1){let t=i_(this.name)
-;this.view.value===`form`&&(t?t.session&&u1(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&o1(),this.enter(void 0,!e))
+elsewhere(e=!1){let t=o_(this.name)
+;this.view.value===`form`&&(t?t.session&&f1(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&c1(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
 ;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-;function tv(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+,rv=F(null)
+;async function iv(e){!W.invited&&(e?.articles||e?.resume_by_identity)&&await B(()=>import(`./chat-Home.js`).then(e=>()=>rv.value=e),__vite__mapDeps([0,1]),import.meta.url).then(e=>e?.(),console.error)
+}
+function av(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var nv=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function rv(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+var ov=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function sv(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
 ,r=[t,mi(n),``,...function(e){let t=t=>e.isMine(t)?J(`talk.you`):e.party(t)?.nick||J(`talk.someone`)
-;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${H(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${H(n.at)} ${t(n.by)}: ${n.url}`];let r=gp(n,e)
-;return r?[`${H(n.at)} ${nv(r)}`]:[]})}(e),``].join(`\r
+;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${H(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${H(n.at)} ${t(n.by)}: ${n.url}`];let r=em(n,e)
+;return r?[`${H(n.at)} ${ov(r)}`]:[]})}(e),``].join(`\r
 `)
-,i=`${J(`copy.title`,{day:nv(gi(n))})}.txt`
-;if(lg.value)return X(`download`,{name:i,text:r});let a=document.createElement(`a`)
+,i=`${J(`copy.title`,{day:ov(gi(n))})}.txt`
+;if(dg.value)return X(`download`,{name:i,text:r});let a=document.createElement(`a`)
 ;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var iv=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function av({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var cv=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function lv({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),iv()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),cv()
 }
-;return G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>G(q,{bare:!0,icon:lu,iconLabel:J(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function ov({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,iv()
+;return G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>G(q,{bare:!0,icon:uu,iconLabel:J(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
+function uv({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,cv()
 }
 ;return G(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
-},children:[G(du,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:2,maxLength:1e3,value:e.comment.value,onInput:({currentTarget:t})=>e.comment.value=t.value}),G(`div`,{class:`row`,children:[G(q,{type:`submit`,primary:!0,class:`grow`,children:J(`write.send`)}),G(q,{bare:!0,onClick:n,children:J(`survey.skip`)})]})]})}
-function sv({model:e}){let{session:t,events:n}=e
-,r=nd(Z,`draft.${c1}/files`)
+},children:[G(fu,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:2,maxLength:1e3,value:e.comment.value,onInput:({currentTarget:t})=>e.comment.value=t.value}),G(`div`,{class:`row`,children:[G(q,{type:`submit`,primary:!0,class:`grow`,children:J(`write.send`)}),G(q,{bare:!0,onClick:n,children:J(`survey.skip`)})]})]})}
+function dv({model:e}){let{session:t,events:n}=e
+,r=rd(Z,`draft.${u1}/files`)
 ,i=ot(()=>F(JSON.parse(r.peek()||`[]`)),[])
 ,a=({name:e,after:t})=>n.value.some(n=>n.seq>t&&n.type===`notice`&&n.kind===`file`&&n.name===e)
 ,o=i.value.filter(e=>e.session===t&&!a(e))
 ,s=[...e.held.value,...e.files?.uploads.value.map(({file:e})=>e)??[]]
-;return it(()=>{let e=[...o,...s.map(({name:e})=>({session:t,name:e,after:n.peek().at(-1)?.seq??0}))]
+;return at(()=>{let e=[...o,...s.map(({name:e})=>({session:t,name:e,after:n.peek().at(-1)?.seq??0}))]
 ;r.value=e.length?JSON.stringify(e):``
 },[o.length,s.map(({name:e})=>e).join()]),o.length===0?null:G(`div`,{class:`pending`,children:G(`div`,{class:`message mine last refused`,children:[G(`div`,{class:`what`,dir:`auto`,children:o.map(({name:e})=>e).join(`, `)}),G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:J(`file.lost`)}),G(q,{bare:!0,onClick:()=>i.value=[],children:J(`talk.throwAway`)})]})]})})}
-var cv=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,lv=[`name`,`email`,`phone`]
-,uv={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,dv={name:`name`,email:`email`,phone:`tel`}
-,fv=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
-,pv=e=>/^\S+@\S+\.\S+$/.test(e)
-;function mv({chat:e,service:t,hidden:n}){let r=R({})
-,i=function(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=fv.get(e)??[]
+var fv=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,pv=[`name`,`email`,`phone`]
+,mv={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,hv={name:`name`,email:`email`,phone:`tel`}
+,gv=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
+,_v=e=>/^\S+@\S+\.\S+$/.test(e)
+;function ey(e,t){let n={}
+;for(let{name:r,kind:i,required:a}
+of e){let e=t[r]?.trim()??``
+;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!_v(e)&&(n[r]=J(`form.email`))
+}return n}
+function ty({chat:e,service:t,hidden:n}){let r=R({})
+,i=function(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=gv.get(e)??[]
 ;return n&&!z.value.startsWith(t)?J(n):e}(e.label)}))
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:J(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:J(`form.address`),kind:`email`,required:!1})
-;return[...r,...cv(e)&&e?.reply_by_email?i:[],...t]}(t)
+;return[...r,...fv(e)&&e?.reply_by_email?i:[],...t]}(t).filter(e=>!function(e){let t=Y.value
+;return!!t.token&&pv.includes(e.name)&&!ey([{...e,required:!0}],t)[e.name]}(e))
 ,a=e.view.value===`starting`
-;return G(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
+,o=e.line.value===`busy`?J(`line.busy`):e.trouble.value
+;return G(`form`,{id:`welcome`,class:`form`,hidden:n,onInput:()=>e.wantsForm.value=!0,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=function(e,t){let n={}
-;for(let{name:r,kind:i,required:a}
-of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!pv(e)&&(n[r]=J(`form.email`))
-}return n}(i,c);
+;e.question.value=l,r.value=ey(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>lv.includes(e))),data:Object.fromEntries(d.filter(([e])=>!lv.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
-},noValidate:!0,children:[G(du,{label:J(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>G(hv,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:cv(t)?`form.send`:`form.start`)})]})}
-function hv({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=nd(Z,`field.${c1}/${n}`)
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>pv.includes(e))),data:Object.fromEntries(d.filter(([e])=>!pv.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+},noValidate:!0,children:[G(fu,{label:J(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
+}}),i.map(e=>G(ny,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:o?`trouble`:`unseen`,role:`alert`,children:o||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:fv(t)?`form.send`:`form.start`)})]})}
+function ny({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=rd(Z,`field.${u1}/${n}`)
 ,c=Y.value[n]
-;return G(du,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:uv[i],autocomplete:dv[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return G(fu,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:mv[i],autocomplete:hv[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function gv({chat:e}){let t=e.conversation.value
+function ry({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&ds(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(ey,{status:n,email:ty(e)}):i&&G(_v,{status:n})}),r&&t&&G(ny,{status:n,conversation:t,known:ty(e)},t.session)]})}
-function _v({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(ay,{status:n,email:oy(e)}):i&&G(iy,{status:n})}),r&&t&&G(sy,{status:n,conversation:t,known:oy(e)},t.session)]})}
+function iy({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return G(`b`,{children:J(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return G(x,{children:[G(`b`,{children:J(`wait.place`,{count:t})}),n!==void 0&&G(`p`,{children:J(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),G(`p`,{class:`soft`,children:[r&&`${J(`wait.limit`,{time:ea(r)})} `,J(i?`wait.more`:`wait.details`)]})]})}
-function ey({status:{reply:e={},queue:t},email:n}){let r=m0(e.opens_at,e.within_s)
+function ay({status:{reply:e={},queue:t},email:n}){let r=g0(e.opens_at,e.within_s)
 ;return e.needs_message?G(x,{children:[G(`b`,{children:J(`form.leave`)}),G(`p`,{children:r})]}):G(x,{children:[G(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&G(`p`,{children:J(`wait.place`,{count:t.position})}),G(`p`,{class:`soft`,children:e.by_email&&n?J(`reply.email`,{email:gr(n)}):J(`reply.here`)})]})}
-function ty({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function ny({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
+function oy({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function sy({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
 ,i=R(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?G(q,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:J(`reply.change`)}):null:G(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=pv(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,iv())
-},noValidate:!0,children:[G(du,{label:J(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),G(q,{type:`submit`,children:J(`reply.save`)})]})}
-var ry=F(null)
-;function iy({chat:e,title:t,hasPreview:n}){let r=e.model.value
+,s=_v(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,cv())
+},noValidate:!0,children:[G(fu,{label:J(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),G(q,{type:`submit`,children:J(`reply.save`)})]})}
+var cy=F(null)
+;function ly({chat:e,title:t,hasPreview:n}){let r=e.model.value
 ,i=e.ended.value!==``
 ,a=i&&!e.asks.value
 ,o=e.survey.value
-,[s,c]=[e.previous.value,ry.value]
-;s&&!c&&B(()=>import(`./chat-Earlier.js`).then(e=>()=>ry.value=e.default),[],import.meta.url).then(e=>e?.(),console.error);
+,[s,c]=[e.previous.value,cy.value]
+;s&&!c&&B(()=>import(`./chat-Earlier.js`).then(e=>()=>cy.value=e.default),[],import.meta.url).then(e=>e?.(),console.error);
 let l=!a||e.canReopen.value&&o!==`comment`
 ,u=!a&&r?.held.value||[]
-;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(ng,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(av,{model:r}),G(_p,{model:r}),G(fp,{model:r,id:`pending`,onEdit:t=>e.text.value=oy(e.text.value,t)}),G(md,{model:r}),G(sv,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(gv,{chat:e}),G(ay,{chat:e}),r&&o===`comment`&&G(ov,{chat:e,model:r}),r&&G(fd,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(_u,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(ud,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
+;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(ig,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(lv,{model:r}),G(tm,{model:r}),G(mp,{model:r,id:`pending`,onEdit:t=>e.text.value=dy(e.text.value,t)}),G(hd,{model:r}),G(dv,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(ry,{chat:e}),G(uy,{chat:e}),r&&o===`comment`&&G(uv,{chat:e,model:r}),r&&G(pd,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(ed,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(dd,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
 }}),hasFiles:u.length>0,onSend:t=>{t&&e.say(t),r.files?.add(u),r.held.value=[]
-},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:au,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:ru,onClick:()=>r&&rv(r,t),children:J(`menu.save`)})]})]})}
-function ay({chat:e}){let t=e.idle.left.value
-;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:J(`line.reconnecting`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
-var oy=(e,t)=>e.trim()?`${t}
+},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:ou,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:iu,onClick:()=>r&&sv(r,t),children:J(`menu.save`)})]})]})}
+function uy({chat:e}){let t=e.idle.left.value
+;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:J(`line.reconnecting`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`busy`,children:J(`line.busy`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
+var dy=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function sy({chat:e,title:t,logo:n}){let r=e.partner.value
-,i=e.line.value
-;return G(`header`,{children:[r?G(fu,{name:r.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${J(`line.here`)}`:i&&i!==`reconnecting`?J(`line.${i}`):``})]}),e.model.value&&G(cy,{chat:e,title:t}),ll&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:fl,onClick:()=>X(`close`)})]})}
-function cy({chat:e,title:t}){let n=R(!1)
-,r=at(null)
+;function fy({chat:e,title:t,logo:n,onBack:r}){let i=e.partner.value
+,a=e.line.value
+;return G(`header`,{children:[r&&G(q,{bare:!0,id:`back`,iconLabel:J(`home.back`),icon:tu,onClick:r}),i?G(pu,{name:i.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:i?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":a,children:a===`connected`&&i&&!i.isAway?`${t}, ${J(`line.here`)}`:a&&a!==`reconnecting`&&a!==`busy`?J(`line.${a}`):``})]}),e.model.value&&G(py,{chat:e,title:t}),ll&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:fl,onClick:()=>X(`close`)})]})}
+function py({chat:e,title:t}){let n=R(!1)
+,r=j(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
-;rt(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
+;A(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
 }
 ;return document.addEventListener(`pointerdown`,e),document.addEventListener(`focusin`,e),()=>{document.removeEventListener(`pointerdown`,e),document.removeEventListener(`focusin`,e)
 }},[]);
 let o=e=>()=>{n.value=!1,e()
 }
 ;return G(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
-},children:[G(q,{bare:!0,iconLabel:J(`menu.open`),icon:pl,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:ru,onClick:o(()=>i&&rv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:uu,"aria-pressed":n0.value,onClick:()=>{n0.value=!n0.value
-},children:[J(`menu.sound`),n0.value?G(ml,{}):null]}),e_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:au,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(ml,{}):null]}),e.ended.value?G(q,{bare:!0,icon:au,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:iu,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
-function ly({chat:e,service:{value:t}}){let n=W.title||tv(W.service,t?.title)
+},children:[G(q,{bare:!0,iconLabel:J(`menu.open`),icon:ml,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
+}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:iu,onClick:o(()=>i&&sv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:du,"aria-pressed":i0.value,onClick:()=>{i0.value=!i0.value
+},children:[J(`menu.sound`),i0.value?G(hl,{}):null]}),n_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:ou,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(hl,{}):null]}),e.ended.value?G(q,{bare:!0,icon:ou,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:au,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
+function my({chat:e,service:{value:t}}){let n=W.title||av(W.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=e.unread.preview.value
-,o=a&&!sg.value&&!$.value&&ad(a)
-;return rt(()=>X(`unread`,{count:i}),[i]),rt(()=>{document.documentElement.classList.toggle(`peeks`,!!o),X(`peek`,{on:!!o})
-},[!!o]),$.value?G(dy,{chat:e}):o?G(fy,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
-},children:[G(sy,{chat:e,title:n,logo:t?.appearance?.logo}),r&&G(py,{service:t}),G(mv,{chat:e,service:t,hidden:!r},e.model.value?.session),G(iy,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
-var uy=F(!ll)
-;setTimeout(()=>uy.value=!0,3e3);
-function dy({chat:e}){let t=e&&uy.value
-;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:m1,children:J(`menu.new`)}),ll&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
-function fy({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(fu,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:dp(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:iu,onClick:n})]})}
-function py({service:e}){var t
+,o=a&&!lg.value&&!$.value&&od(a)
+;A(()=>X(`unread`,{count:i}),[i]),A(()=>{document.documentElement.classList.toggle(`peeks`,!!o),X(`peek`,{on:!!o})
+},[!!o]);
+let s=rv.value
+;A(()=>t?.resume_by_identity?s?.followEarlier(e):void 0,[s]);
+let c=s?.hasContent(t)?s.Home:void 0
+,l=!!c&&e.view.value===`form`&&!e.wantsForm.value
+;{let e=l
+,t=j(e)
+;at(()=>{t.current!==e&&document.hasFocus()&&(!e||matchMedia(`(pointer: fine)`).matches)&&document.querySelector(e?`#search, #write`:`#first`)?.focus(),t.current=e
+},[e])
+}let u=e.ended.value?!!c||!!(t?.resume_by_identity&&Y.value.token):!!c&&!l&&e.view.value===`form`
+;return $.value?G(gy,{chat:e}):o?G(_y,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
+},children:[G(fy,{chat:e,title:n,logo:t?.appearance?.logo,onBack:u?()=>{e.ended.value&&e.again(),e.wantsForm.value=!1
+}:void 0}),r&&G(e2,{service:t}),c&&G(c,{chat:e,hasSearch:!!t?.articles,hidden:!l},`home ${e.model.value?.session}`),G(ty,{chat:e,service:t,hidden:!r||l},e.model.value?.session),G(ly,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
+var hy=F(!ll)
+;setTimeout(()=>hy.value=!0,3e3);
+function gy({chat:e}){let t=e&&hy.value
+;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:g1,children:J(`menu.new`)}),ll&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
+function _y({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(pu,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:pp(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:au,onClick:n})]})}
+function e2({service:e}){var t
 ;let n=e?.open===!1
-,r=cv(e)
-;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?hi(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:gi(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:m0(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-var my=[1,2,3,4,5]
-;function hy(e){let t=this.length-1
+,r=fv(e)
+;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?hi(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:gi(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:g0(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+var t2=[1,2,3,4,5]
+;function n2(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function gy(e){return this[this.findLastIndex(e)]}
+function r2(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:gy,findLastIndex:hy}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var _y=F(null)
-,e2=document.documentElement
-;e2.classList.toggle(`framed`,ll),[`light`,`dark`].includes(W.theme)&&e2.classList.add(W.theme);
-function t2(){let e=W.theme?W.theme===`dark`:n2.matches
-,t=W.accent||_y.value?.appearance?.accent||``
-;e2.style.cssText=``;
+of Object.entries({findLast:r2,findLastIndex:n2}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var i2=F(null)
+,a2=document.documentElement
+;a2.classList.toggle(`framed`,ll),[`light`,`dark`].includes(W.theme)&&a2.classList.add(W.theme);
+function o2(){let e=W.theme?W.theme===`dark`:s2.matches
+,t=W.accent||i2.value?.appearance?.accent||``
+;a2.style.cssText=``;
 for(let[n,r]
-of Object.entries(la(t,e)??{}))e2.style.setProperty(n,r)
+of Object.entries(la(t,e)??{}))a2.style.setProperty(n,r)
 }
-var n2=matchMedia(`(prefers-color-scheme: dark)`)
-;n2.addEventListener(`change`,t2),L(t2);
-var r2=document.getElementById(`page`)
-,i2=async function(e,t){let n=function(e,t){for(let n
+var s2=matchMedia(`(prefers-color-scheme: dark)`)
+;s2.addEventListener(`change`,o2),L(o2);
+var c2=document.getElementById(`page`)
+,l2=async function(e,t){let n=function(e,t){for(let n
  of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
 ;if(t.includes(e))return e}return`en`}([fr.peek()??``,...e],t)
 ;mr=n;
@@ -2037,50 +2057,49 @@ try{await Promise.all(hr.map(e=>e(n)))
 }catch{await Promise.all(hr.map(e=>e(`en`)))
 }z.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=z.value,document.documentElement.dir=pr.includes(n)?`rtl`:`ltr`
 }(ol,oi)
-,a2=e=>{_y.value=e,e?.track_page&&X(`track`),t_(e)
-}
-,o2=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>sl&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,u2=e=>(i2.value=e,e?.track_page&&X(`track`),r_(e),iv(e))
+,d2=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>sl&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(a2):Q.service(W.language||navigator.language).catch(()=>null).then(a2)
-;e2.classList.add(`early`),Promise.race([Promise.all([i2,o2]),new Promise(e=>setTimeout(e,500))]).then(()=>e2.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var s2=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(u2):Q.service(W.language||navigator.language).catch(()=>null).then(u2)
+;a2.classList.add(`early`),Promise.race([Promise.all([l2,d2]),new Promise(e=>setTimeout(e,500))]).then(()=>a2.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var f2=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first, #search`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,s2),r2&&W.rate?de(G(function({link:{session:e,token:t},service:{value:n}}){let r=R(``)
-,i=R(my.find(e=>e===W.score))
-,a=nd(Z,`draft.invited.${e}/comment`)
+;window.addEventListener(`focus`,f2),c2&&W.rate?fe(G(function({link:{session:e,token:t},service:{value:n}}){let r=R(``)
+,i=R(t2.find(e=>e===W.score))
+,a=rd(Z,`draft.invited.${e}/comment`)
 ;(r.value===`survey.done`||r.value===`survey.used`)&&(a.value=``);
 let o=R(!1)
 ,s=n=>ro(()=>Q.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
 ,c=e=>{r.value||=e instanceof U&&e.code===`session_closed`?`survey.used`:`emails.failed`
 }
-;return rt(()=>void s({}).catch(c),[]),document.title=W.title||tv(W.service,n?.title),G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:document.title}),G(`p`,{role:`status`,children:J(r.value||`survey.rating`)}),!r.value&&G(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
+;return A(()=>void s({}).catch(c),[]),document.title=W.title||av(W.service,n?.title),G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:document.title}),G(`p`,{role:`status`,children:J(r.value||`survey.rating`)}),!r.value&&G(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
 let t=String(new FormData(e.currentTarget).get(`comment`))
 ;s({score:i.value,comment:t}).then(()=>r.value=`survey.done`,c)
-},children:[G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:my.map(e=>G(q,{bare:!0,icon:lu,iconLabel:J(`survey.stars`,{count:e,all:my.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),G(du,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),G(q,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:J(`write.send`)})]})]})},{link:W.rate,service:_y}),r2):r2&&(W.notify||W.unsubscribe)?de(G(function({service:{value:e}}){let t=R(`ask`)
+},children:[G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:t2.map(e=>G(q,{bare:!0,icon:uu,iconLabel:J(`survey.stars`,{count:e,all:t2.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),G(fu,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),G(q,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:J(`write.send`)})]})]})},{link:W.rate,service:i2}),c2):c2&&(W.notify||W.unsubscribe)?fe(G(function({service:{value:e}}){let t=R(`ask`)
 ,{unsubscribe:n}=W
 ,r=n?`emails`:`notify`
-,i=W.title||tv(W.service,e?.title)
-,a=async()=>{if(!n)return e_.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
+,i=W.title||av(W.service,e?.title)
+,a=async()=>{if(!n)return n_.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await ro(()=>Q.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!e_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:_y}),r2):r2&&m_.subscribe(e=>e?function(e){let[t,n]=[new ev(_y),h_.peek()]
-;h_.subscribe(r=>{r>n&&t.reset(),de(G(ly,{chat:t,service:_y},r),e),s2()
+;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!n_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:i2}),c2):c2&&g_.subscribe(e=>e?function(e){let[t,n]=[new nv(i2),__.peek()]
+;__.subscribe(r=>{r>n&&t.reset(),fe(G(my,{chat:t,service:i2},r),e),f2()
 }),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value})),L(()=>X(`kept`,{on:t.isKept.value}))
-}(r2):de(G(dy,{}),r2)),async function(){ll&&_c.set(`hasWidget`,!0);
+}(c2):fe(G(gy,{}),c2)),async function(){ll&&_c.set(`hasWidget`,!0);
 let e=Q.owner()
-;fg(async t=>{await e,f1.check();
+;mg(async t=>{await e,m1.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!r1(n,__)&&!r1(n,Z.get(`resetAt`)??0)
-;t.holdfast===`shown`&&(g_=!1),t.holdfast===`reset`&&function(e){d1(),e!==Z.get(`resetAt`)&&(s_(()=>!0),Z.set(`resetAt`,e),f1.announce(f_)),X(`reset`)
-}(n),t.holdfast===`identify`&&r&&function(e,t){let[n,r]=[e1(e.token),n1(W.service)]
+,r=!a1(n,t1)&&!a1(n,Z.get(`resetAt`)??0)
+;t.holdfast===`shown`&&(e1=!1),t.holdfast===`reset`&&function(e){p1(),e!==Z.get(`resetAt`)&&(l_(()=>!0),Z.set(`resetAt`,e),m1.announce(m_)),X(`reset`)
+}(n),t.holdfast===`identify`&&r&&function(e,t){let[n,r]=[n1(e.token),i1(W.service)]
 ,i=n&&r&&n!==r
-,a=Z.get(p_)?.at??0
-;if(i&&r1(t,a))return __=a,d1();if(n&&t1()&&n!==t1()&&d1(),Y.value={...Y.value,...e},!n)return;let o=i?s_(e=>n1(e)===r||e.startsWith(`invited.`)):[]
-;Z.set(p_,{hash:n,at:r1(t,a)?a:t});
+,a=Z.get(h_)?.at??0
+;if(i&&a1(t,a))return t1=a,p1();if(n&&r1()&&n!==r1()&&p1(),Y.value={...Y.value,...e},!n)return;let o=i?l_(e=>i1(e)===r||e.startsWith(`invited.`)):[]
+;Z.set(h_,{hash:n,at:a1(t,a)?a:t});
 for(let e
- of o)f1.announce(e);
+ of o)m1.announce(e);
 n===$.peek()&&($.value=``)
-}(mg(t.known),n),t.holdfast===`set`&&r&&(ug.value={...ug.value,...mg(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:e1(`${t.known.token}`)}),p1()
-}),X(`ready`),await e,p1()
+}(gg(t.known),n),t.holdfast===`set`&&r&&(fg.value={...fg.value,...gg(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:n1(`${t.known.token}`)}),h1()
+}),X(`ready`),await e,h1()
 }();
-export{I as a,G as i,rg as n,F as o,hh as r,ot as s,Q as t};
+export{F as C,A as E,L as S,j as T,gi as _,ag as a,R as b,sp as c,fl as d,tu as f,uc as g,W as h,J as i,q as l,G as m,lg as n,_h as o,pl as p,Y as r,dp as s,Q as t,ou as u,H as v,ot as w,I as x,z as y};

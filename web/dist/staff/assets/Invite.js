@@ -1,26 +1,26 @@
-import{En as e,Et as t,Tt as p,ci as d,ft as f,pt as l,qr as o,yt as s}from"./shared.js";import{E,a,k as u,r}from"./words.js";import{i,n,r as m,t as h}from"./LinkResult.js";var g=[`agent`,`supervisor`,`admin`]
+import{Br as e,at as t,ft as p,it as d,ti as f,vt as l,yn as o,yt as s}from"./shared.js";import{E,a,k as u,r}from"./words.js";import{i,n,r as m,t as h}from"./LinkResult.js";var g=[`agent`,`supervisor`,`admin`]
 ,_=3
 ,v=`[A-Za-z0-9][\\w.'+#\\-]*@[A-Za-z0-9.\\-]+`
-;function y({primary:t=!1,values:f}){let l=o(!1)
-;return E.value?null:e(d,{children:[e(p,{small:t,primary:t,onClick:()=>l.value=!0,children:i(`invite.title`)}),l.value&&e(b,{values:f,onClose:()=>l.value=!1})]})}
-function b({values:p,onClose:E}){let{busy:r,error:y,run:b}=f(a)
-,C=o(null)
-,w=o(``)
-,T=l(()=>Promise.all([x(`unit`),x(`queue`)]),``)
+;function y({primary:t=!1,values:p}){let d=e(!1)
+;return E.value?null:o(f,{children:[o(l,{small:t,primary:t,onClick:()=>d.value=!0,children:i(`invite.title`)}),d.value&&o(b,{values:p,onClose:()=>d.value=!1})]})}
+function b({values:l,onClose:E}){let{busy:r,error:y,run:b}=d(a)
+,C=e(null)
+,w=e(``)
+,T=t(()=>Promise.all([x(`unit`),x(`queue`)]),``)
 ,[c=[],D=[]]=T.data.value??[]
 ,O=async e=>{let t=t=>String(e.get(t)??``).trim()
-,d=t(`email`).toLowerCase()
-;if(w.peek()!==d){if((await u(`agent`,{q:d})).entries.some(e=>e.name===d)){y.value=i(`invite.exists`);
-return}let f={units:[t(`unit`)||(c[0]?.value??``)],queues:e.getAll(`queue`).map(String)}
-,l=g.slice(0,Number(t(`role`))+1)
-;await n(d,{capacity:_,...f,...p,nick:t(`nick`),email:d,roles:l}),w.value=d
-}C.value=await m(d)
+,p=t(`email`).toLowerCase()
+;if(w.peek()!==p){if((await u(`agent`,{q:p})).entries.some(e=>e.name===p)){y.value=i(`invite.exists`);
+return}let d={units:[t(`unit`)||(c[0]?.value??``)],queues:e.getAll(`queue`).map(String)}
+,f=g.slice(0,Number(t(`role`))+1)
+;await n(p,{capacity:_,...d,...l,nick:t(`nick`),email:p,roles:f}),w.value=p
+}C.value=await m(p)
 }
-;return e(s,{title:i(`invite.title`),action:C.value?void 0:i(`invite.send`),disabled:r.value||!T.data.value,error:y.value,onSubmit:e=>void b(()=>O(e)),onClose:E,children:C.value?e(h,{link:C.value}):e(d,{children:[e(t,{label:i(`invite.email`),name:`email`,type:`email`,pattern:v,maxLength:64,autocomplete:`off`,required:!0}),e(t,{label:i(`invite.nick`),hint:i(`invite.nickHint`),name:`nick`,maxLength:64,autocomplete:`off`,required:!0}),e(t,{label:i(`invite.role`),name:`role`,choices:g.map((e,t)=>({value:String(t),label:i(`role.${e}`)}))}),!p?.queues&&e(S,{units:c,queues:D})]})},!C.value)}
+;return o(p,{title:i(`invite.title`),action:C.value?void 0:i(`invite.send`),disabled:r.value||!T.data.value,error:y.value,onSubmit:e=>void b(()=>O(e)),onClose:E,children:C.value?o(h,{link:C.value}):o(f,{children:[o(s,{label:i(`invite.email`),name:`email`,type:`email`,pattern:v,maxLength:64,autocomplete:`off`,required:!0}),o(s,{label:i(`invite.nick`),hint:i(`invite.nickHint`),name:`nick`,maxLength:64,autocomplete:`off`,required:!0}),o(s,{label:i(`invite.role`),name:`role`,choices:g.map((e,t)=>({value:String(t),label:i(`role.${e}`)}))}),!l?.queues&&o(S,{units:c,queues:D})]})},!C.value)}
 async function x(e){let{entries:t}=await u(e,{limit:200})
 ;return t.map(t=>{let p=t.values
 ;return{value:t.name,label:r({section:e,name:t.name,values:p}),unit:p.unit}})}
-function S({units:p,queues:f}){let l=o(``)
-,s=f.filter(({unit:e})=>e===(l.value||p[0]?.value))
-;return e(d,{children:[p.length>1&&e(t,{label:i(`invite.unit`),name:`unit`,choices:p,onChange:({currentTarget:e})=>l.value=e.value}),s.length>0&&e(`fieldset`,{class:`options`,children:[e(`legend`,{children:i(`invite.queues`)}),e(`div`,{class:`scrolls`,children:s.map(({value:t,label:p})=>e(`label`,{class:`option`,children:[e(`input`,{type:`checkbox`,name:`queue`,value:t,defaultChecked:s.length===1}),e(`span`,{dir:`auto`,children:p})]},t))})]})]})}
+function S({units:t,queues:p}){let d=e(``)
+,l=p.filter(({unit:e})=>e===(d.value||t[0]?.value))
+;return o(f,{children:[t.length>1&&o(s,{label:i(`invite.unit`),name:`unit`,choices:t,onChange:({currentTarget:e})=>d.value=e.value}),l.length>0&&o(`fieldset`,{class:`options`,children:[o(`legend`,{children:i(`invite.queues`)}),o(`div`,{class:`scrolls`,children:l.map(({value:e,label:t})=>o(`label`,{class:`option`,children:[o(`input`,{type:`checkbox`,name:`queue`,value:e,defaultChecked:l.length===1}),o(`span`,{dir:`auto`,children:t})]},e))})]})]})}
 export{y as t};

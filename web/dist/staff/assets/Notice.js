@@ -1,2 +1,2 @@
-import{Cn as e,En as t}from"./shared.js";function n({kind:n=`info`,children:r}){return t(`div`,{class:`admin-notice ${n}`,role:n===`error`?`alert`:void 0,children:[n!==`info`&&t(e,{}),t(`div`,{class:`grow`,children:r})]})}
+import{gn as e,yn as t}from"./shared.js";function n({kind:n=`info`,children:r}){return t(`div`,{class:`admin-notice ${n}`,role:n===`error`?`alert`:void 0,children:[n!==`info`&&t(e,{}),t(`div`,{class:`grow`,children:r})]})}
 export{n as t};

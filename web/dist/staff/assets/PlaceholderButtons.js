@@ -1,4 +1,4 @@
-import{En as e,Tt as r,cn as n}from"./shared.js";import{t}from"./i18n.js";var i=[`first_name`,`nick`,`agent`,`contact.email`,`contact.phone`]
+import{tn as e,vt as r,yn as n}from"./shared.js";import{t}from"./i18n.js";var i=[`first_name`,`nick`,`agent`,`contact.email`,`contact.phone`]
 ,a=e=>t(`placeholder.${e}`)
 ,o=/^([\w.]+)(?: or (?:'([^'\\{}\n]*)'|"([^"\\{}\n]*)"))?$/
 ,s=/^'([ ,:]+)' ~ ([\w.]+) if \2$/
@@ -17,5 +17,5 @@ var d=e=>[...e.matchAll(c)].map(([e])=>e).filter(e=>!/^\{[{%#]/.test(e))
 ;r.setRangeText(`{${e}}`,r.selectionStart,r.selectionEnd,`end`),r.focus(),r.dispatchEvent(new Event(`input`,{bubbles:!0}))
 }
 ,l=i.filter(e=>e!==s).map(a)
-;return e(`div`,{class:`row wraps placeholders`,role:`group`,"aria-label":t(`placeholder.insert`),children:l.map(t=>e(r,{bare:!0,small:!0,icon:n,onClick:()=>c(t),children:t},t))})}
+;return n(`div`,{class:`row wraps placeholders`,role:`group`,"aria-label":t(`placeholder.insert`),children:l.map(t=>n(r,{bare:!0,small:!0,icon:e,onClick:()=>c(t),children:t},t))})}
 export{u as a,l as i,a as n,d as o,f as r,p as t};

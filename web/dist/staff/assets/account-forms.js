@@ -1,4 +1,4 @@
-import{Cr as i,Dr as T,En as G,Et as $,Hr as e,Jn as a,St as o,Tt as s,Ur as c,Ut as l,Xn as u,Yn as d,Zn as f,ci as p,dt as m,er as h,ft as g,ii as _,mt as v,pt as y,qr as b,ri as ee,rr,si as ne,sr,tr as x,vr as ie,vt as ae,yt as S}from"./shared.js";import{t as C}from"./defineProperty.js";var w=(e=>(e[e.Border=-1]=`Border`,e[e.Data=0]=`Data`,e[e.Function=1]=`Function`,e[e.Position=2]=`Position`,e[e.Timing=3]=`Timing`,e[e.Alignment=4]=`Alignment`,e))(w||{})
+import{Br as T,Fr as e,Hn as K,Ir as rn,It as i,Jn as a,Un as o,Vn as s,Wn as c,Xn as l,Xr as u,Zr as d,at as f,br as p,dr as ee,dt as m,ei as te,er,ft as h,gr as re,ht as ie,it as g,ot as _,qn as v,rt,ti as y,vt as b,yn as x,yt as S}from"./shared.js";import{t as C}from"./defineProperty.js";var w=(e=>(e[e.Border=-1]=`Border`,e[e.Data=0]=`Data`,e[e.Function=1]=`Function`,e[e.Position=2]=`Position`,e[e.Timing=3]=`Timing`,e[e.Alignment=4]=`Alignment`,e))(w||{})
 ,t=[0,1]
 ,E=[1,0]
 ,D=[2,3]
@@ -9,13 +9,13 @@ import{Cr as i,Dr as T,En as G,Et as $,Hr as e,Jn as a,St as o,Tt as s,Ur as c,U
 ,k=`0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:`
 ,A=1
 ,j=40
+,M=3
 ,le=3
-,ue=3
-,M=40
-,de=10
-,N=[[-1,7,10,15,20,26,18,20,24,30,18,20,24,26,30,22,24,28,30,28,28,28,28,30,30,26,28,30,30,30,30,30,30,30,30,30,30,30,30,30,30],[-1,10,16,26,18,24,16,18,22,22,26,30,22,22,24,24,28,28,26,26,26,26,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28],[-1,13,22,18,26,18,24,18,22,20,24,28,26,24,20,30,24,28,28,26,30,28,30,30,30,30,28,30,30,30,30,30,30,30,30,30,30,30,30,30,30],[-1,17,28,22,16,22,28,26,26,24,28,24,28,22,24,24,30,28,28,26,28,30,24,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30]]
-,P=[[-1,1,1,1,1,1,2,2,2,2,4,4,4,4,4,6,6,6,6,7,8,8,9,9,10,12,12,12,13,14,15,16,17,18,19,19,20,21,22,24,25],[-1,1,1,1,2,2,4,4,4,5,5,5,8,9,9,10,10,11,13,14,16,17,17,18,20,21,23,25,26,28,29,31,33,35,37,38,40,43,45,47,49],[-1,1,1,2,2,4,4,6,6,8,8,8,10,12,16,12,17,16,18,21,20,23,23,25,27,29,34,34,35,38,40,43,45,48,51,53,56,59,62,65,68],[-1,1,1,2,4,4,4,5,6,8,8,11,11,16,16,18,16,19,21,25,25,25,34,30,32,35,37,40,42,45,48,51,54,57,60,63,66,70,74,77,81]]
-,et=class{constructor(e,t,n,r){if(C(this,`size`,void 0),C(this,`mask`,void 0),C(this,`modules`,[]),C(this,`types`,[]),this.version=e,this.ecc=t,e<A||e>j)throw RangeError(`Version value out of range`);if(r<-1||r>7)throw RangeError(`Mask value out of range`);this.size=e*4+17;
+,N=40
+,ue=10
+,P=[[-1,7,10,15,20,26,18,20,24,30,18,20,24,26,30,22,24,28,30,28,28,28,28,30,30,26,28,30,30,30,30,30,30,30,30,30,30,30,30,30,30],[-1,10,16,26,18,24,16,18,22,22,26,30,22,22,24,24,28,28,26,26,26,26,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28,28],[-1,13,22,18,26,18,24,18,22,20,24,28,26,24,20,30,24,28,28,26,30,28,30,30,30,30,28,30,30,30,30,30,30,30,30,30,30,30,30,30,30],[-1,17,28,22,16,22,28,26,26,24,28,24,28,22,24,24,30,28,28,26,28,30,24,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30,30]]
+,F=[[-1,1,1,1,1,1,2,2,2,2,4,4,4,4,4,6,6,6,6,7,8,8,9,9,10,12,12,12,13,14,15,16,17,18,19,19,20,21,22,24,25],[-1,1,1,1,2,2,4,4,4,5,5,5,8,9,9,10,10,11,13,14,16,17,17,18,20,21,23,25,26,28,29,31,33,35,37,38,40,43,45,47,49],[-1,1,1,2,2,4,4,6,6,8,8,8,10,12,16,12,17,16,18,21,20,23,23,25,27,29,34,34,35,38,40,43,45,48,51,53,56,59,62,65,68],[-1,1,1,2,4,4,4,5,6,8,8,11,11,16,16,18,16,19,21,25,25,25,34,30,32,35,37,40,42,45,48,51,54,57,60,63,66,70,74,77,81]]
+,de=class{constructor(e,t,n,r){if(C(this,`size`,void 0),C(this,`mask`,void 0),C(this,`modules`,[]),C(this,`types`,[]),this.version=e,this.ecc=t,e<A||e>j)throw RangeError(`Version value out of range`);if(r<-1||r>7)throw RangeError(`Mask value out of range`);this.size=e*4+17;
 let i=Array.from({length:this.size}).fill(!1)
 ;for(let e=0
 ;e<this.size;e++)this.modules.push(i.slice()),this.types.push(i.map(()=>0));
@@ -45,14 +45,14 @@ drawFormatBits(e){let t=this.ecc[1]<<3|e
 ;e<10;e++)n=n<<1^(n>>>9)*1335;
 let r=(t<<10|n)^21522
 ;for(let e=0
-;e<=5;e++)this.setFunctionModule(8,e,I(r,e));
-this.setFunctionModule(8,7,I(r,6)),this.setFunctionModule(8,8,I(r,7)),this.setFunctionModule(7,8,I(r,8));
+;e<=5;e++)this.setFunctionModule(8,e,L(r,e));
+this.setFunctionModule(8,7,L(r,6)),this.setFunctionModule(8,8,L(r,7)),this.setFunctionModule(7,8,L(r,8));
 for(let e=9
-;e<15;e++)this.setFunctionModule(14-e,8,I(r,e));
+;e<15;e++)this.setFunctionModule(14-e,8,L(r,e));
 for(let e=0
-;e<8;e++)this.setFunctionModule(this.size-1-e,8,I(r,e));
+;e<8;e++)this.setFunctionModule(this.size-1-e,8,L(r,e));
 for(let e=8
-;e<15;e++)this.setFunctionModule(8,this.size-15+e,I(r,e));
+;e<15;e++)this.setFunctionModule(8,this.size-15+e,L(r,e));
 this.setFunctionModule(8,this.size-8,!0)
 }
 drawVersion(){if(this.version<7)return;let e=this.version
@@ -60,7 +60,7 @@ drawVersion(){if(this.version<7)return;let e=this.version
 ;t<12;t++)e=e<<1^(e>>>11)*7973;
 let t=this.version<<12|e
 ;for(let e=0
-;e<18;e++){let n=I(t,e)
+;e<18;e++){let n=L(t,e)
 ,r=this.size-11+e%3
 ,i=Math.floor(e/3)
 ;this.setFunctionModule(r,i,n),this.setFunctionModule(i,r,n)
@@ -80,9 +80,9 @@ setFunctionModule(e,t,n,r=w.Function){this.modules[t][e]=n,this.types[t][e]=r
 }
 addEccAndInterleave(e){let t=this.version
 ,n=this.ecc
-;if(e.length!==U(t,n))throw RangeError(`Invalid argument`);let r=P[n[0]][t]
-,i=N[n[0]][t]
-,a=Math.floor(H(t)/8)
+;if(e.length!==W(t,n))throw RangeError(`Invalid argument`);let r=F[n[0]][t]
+,i=P[n[0]][t]
+,a=Math.floor(U(t)/8)
 ,o=r-a%r
 ,s=Math.floor(a/r)
 ,c=[]
@@ -93,28 +93,28 @@ t.push(1);
 let n=1
 ;for(let r=0
 ;r<e;r++){for(let e=0
-;e<t.length;e++)t[e]=W(t[e],n),e+1<t.length&&(t[e]^=t[e+1]);
-n=W(n,2)
+;e<t.length;e++)t[e]=G(t[e],n),e+1<t.length&&(t[e]^=t[e+1]);
+n=G(n,2)
 }return t}(i)
 ;for(let t=0
 ,n=0
 ;t<r;t++){let r=e.slice(n,n+s-i+(t<o?0:1))
 ;n+=r.length;
-let a=at(r,l)
+let a=it(r,l)
 ;t<o&&r.push(0),c.push(r.concat(a))
 }let u=[]
 ;for(let e=0
 ;e<c[0].length;e++)c.forEach((t,n)=>{(e!==s-i||n>=o)&&u.push(t[e])
 });
 return u}
-drawCodewords(e){if(e.length!==Math.floor(H(this.version)/8))throw RangeError(`Invalid argument`);let t=0
+drawCodewords(e){if(e.length!==Math.floor(U(this.version)/8))throw RangeError(`Invalid argument`);let t=0
 ;for(let n=this.size-1
 ;n>=1;n-=2){n===6&&(n=5);
 for(let r=0
 ;r<this.size;r++)for(let i=0
 ;i<2;i++){let a=n-i
 ,o=n+1&2?r:this.size-1-r
-;!this.types[o][a]&&t<e.length*8&&(this.modules[o][a]=I(e[t>>>3],7-(t&7)),t++)
+;!this.types[o][a]&&t<e.length*8&&(this.modules[o][a]=L(e[t>>>3],7-(t&7)),t++)
 }}}
 applyMask(e){if(e<0||e>7)throw RangeError(`Mask value out of range`);for(let t=0
 ;t<this.size;t++)for(let n=0
@@ -135,25 +135,25 @@ getPenaltyScore(){let e=0
 ,r=0
 ,i=[0,0,0,0,0,0,0]
 ;for(let a=0
-;a<this.size;a++)this.modules[t][a]===n?++r===5?e+=le:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*M),n=this.modules[t][a],r=1);
-e+=this.finderPenaltyTerminateAndCount(n,r,i)*M
+;a<this.size;a++)this.modules[t][a]===n?++r===5?e+=M:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*N),n=this.modules[t][a],r=1);
+e+=this.finderPenaltyTerminateAndCount(n,r,i)*N
 }for(let t=0
 ;t<this.size;t++){let n=!1
 ,r=0
 ,i=[0,0,0,0,0,0,0]
 ;for(let a=0
-;a<this.size;a++)this.modules[a][t]===n?++r===5?e+=le:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*M),n=this.modules[a][t],r=1);
-e+=this.finderPenaltyTerminateAndCount(n,r,i)*M
+;a<this.size;a++)this.modules[a][t]===n?++r===5?e+=M:r>5&&e++:(this.finderPenaltyAddHistory(r,i),n||(e+=this.finderPenaltyCountPatterns(i)*N),n=this.modules[a][t],r=1);
+e+=this.finderPenaltyTerminateAndCount(n,r,i)*N
 }for(let t=0
 ;t<this.size-1;t++)for(let n=0
 ;n<this.size-1;n++){let r=this.modules[t][n]
-;r===this.modules[t][n+1]&&r===this.modules[t+1][n]&&r===this.modules[t+1][n+1]&&(e+=ue)
+;r===this.modules[t][n+1]&&r===this.modules[t+1][n]&&r===this.modules[t+1][n+1]&&(e+=le)
 }let t=0
 ;for(let e
  of this.modules)t=e.reduce((e,t)=>e+ +!!t,t);
 let n=this.size*this.size
 ,r=Math.ceil(Math.abs(t*20-n*10)/n)-1
-;return e+=r*de}
+;return e+=r*ue}
 getAlignmentPatternPositions(){if(this.version===1)return[];{let e=Math.floor(this.version/7)+2
 ,t=this.version===32?26:Math.ceil((this.version*4+4)/(e*2-2))*2
 ,n=[6]
@@ -167,62 +167,62 @@ finderPenaltyTerminateAndCount(e,t,n){return e&&(this.finderPenaltyAddHistory(t,
 finderPenaltyAddHistory(e,t){t[0]===0&&(e+=this.size),t.pop(),t.unshift(e)
 }
 }
-;function F(e,t,n){if(t<0||t>31||e>>>t)throw RangeError(`Value out of range`);for(let r=t-1
+;function I(e,t,n){if(t<0||t>31||e>>>t)throw RangeError(`Value out of range`);for(let r=t-1
 ;r>=0;r--)n.push(e>>>r&1)
 }
-function I(e,t){return!!(e>>>t&1)}
-var L=class{constructor(e,t,n){if(this.mode=e,this.numChars=t,this.bitData=n,t<0)throw RangeError(`Invalid argument`);this.bitData=n.slice()
+function L(e,t){return!!(e>>>t&1)}
+var R=class{constructor(e,t,n){if(this.mode=e,this.numChars=t,this.bitData=n,t<0)throw RangeError(`Invalid argument`);this.bitData=n.slice()
 }
 getData(){return this.bitData.slice()}
 }
-,tt=[1,10,12,14]
-,nt=[2,9,11,13]
-,rt=[4,8,16,16]
-;function R(e,t){return e[Math.floor((t+7)/17)+1]}
-function z(e){let t=[]
+,et=[1,10,12,14]
+,tt=[2,9,11,13]
+,nt=[4,8,16,16]
+;function z(e,t){return e[Math.floor((t+7)/17)+1]}
+function B(e){let t=[]
 ;for(let n
- of e)F(n,8,t);
-return new L(rt,e.length,t)}
-function B(e){return se.test(e)}
-function V(e){return ce.test(e)}
-function it(e,t){let n=0
+ of e)I(n,8,t);
+return new R(nt,e.length,t)}
+function V(e){return se.test(e)}
+function H(e){return ce.test(e)}
+function ae(e,t){let n=0
 ;for(let r
- of e){let e=R(r.mode,t)
+ of e){let e=z(r.mode,t)
 ;if(r.numChars>=1<<e)return 1/0;n+=4+e+r.bitData.length
 }return n}
-function H(e){if(e<A||e>j)throw RangeError(`Version number out of range`);let t=(16*e+128)*e+64
+function U(e){if(e<A||e>j)throw RangeError(`Version number out of range`);let t=(16*e+128)*e+64
 ;if(e>=2){let n=Math.floor(e/7)+2
 ;t-=(25*n-10)*n-55,e>=7&&(t-=36)
 }return t}
-function U(e,t){return Math.floor(H(e)/8)-N[t[0]][e]*P[t[0]][e]}
-function at(e,t){let n=t.map(e=>0)
+function W(e,t){return Math.floor(U(e)/8)-P[t[0]][e]*F[t[0]][e]}
+function it(e,t){let n=t.map(e=>0)
 ;for(let r
  of e){let e=r^n.shift()
-;n.push(0),t.forEach((t,r)=>n[r]^=W(t,e))
+;n.push(0),t.forEach((t,r)=>n[r]^=G(t,e))
 }return n}
-function W(e,t){if(e>>>8||t>>>8)throw RangeError(`Byte out of range`);let n=0
+function G(e,t){if(e>>>8||t>>>8)throw RangeError(`Byte out of range`);let n=0
 ;for(let r=7
 ;r>=0;r--)n=n<<1^(n>>>7)*285,n^=(t>>>r&1)*e;
 return n}
-function ot(e,t,n=1,r=40,i=-1,a=!0){if(!(A<=n&&n<=r&&r<=j)||i<-1||i>7)throw RangeError(`Invalid value`);let o
+function at(e,t,n=1,r=40,i=-1,a=!0){if(!(A<=n&&n<=r&&r<=j)||i<-1||i>7)throw RangeError(`Invalid value`);let o
 ,s
-;for(o=n;;o++){let n=U(o,t)*8
-,i=it(e,o)
+;for(o=n;;o++){let n=W(o,t)*8
+,i=ae(e,o)
 ;if(i<=n){s=i;
 break}if(o>=r)throw RangeError(`Data too long`)}for(let e
- of[E,D,O])a&&s<=U(o,e)*8&&(t=e);
+ of[E,D,O])a&&s<=W(o,e)*8&&(t=e);
 let c=[]
 ;for(let t
- of e){F(t.mode[0],4,c),F(t.numChars,R(t.mode,o),c);
+ of e){I(t.mode[0],4,c),I(t.numChars,z(t.mode,o),c);
 for(let e
  of t.getData())c.push(e)
-}let l=U(o,t)*8
-;F(0,Math.min(4,l-c.length),c),F(0,(8-c.length%8)%8,c);
+}let l=W(o,t)*8
+;I(0,Math.min(4,l-c.length),c),I(0,(8-c.length%8)%8,c);
 for(let e=236
-;c.length<l;e^=253)F(e,8,c);
+;c.length<l;e^=253)I(e,8,c);
 let u=Array.from({length:Math.ceil(c.length/8)},()=>0)
-;return c.forEach((e,t)=>u[t>>>3]|=e<<7-(t&7)),new et(o,t,u,i)}
-function st(e,t=1){if(!t)return e;let{size:n}=e
+;return c.forEach((e,t)=>u[t>>>3]|=e<<7-(t&7)),new de(o,t,u,i)}
+function ot(e,t=1){if(!t)return e;let{size:n}=e
 ,r=n+t*2
 ;e.size=r,e.data.forEach(e=>{for(let n=0
 ;n<t;n++)e.unshift(!1),e.push(!1)
@@ -236,111 +236,111 @@ let i=w.Border
 for(let n=0
 ;n<t;n++)e.types.unshift(Array.from({length:r},e=>i)),e.types.push(Array.from({length:r},e=>i));
 return e}
-var n={back:`Back to sign-in`,continue:`Continue`,wait:{one:`Too many attempts. Try again in a minute.`,other:`Too many attempts. Try again in {count} minutes.`},"forgot.title":`Reset your password`,"forgot.explain":`We will email you a link to choose a new password.`,"forgot.send":`Send link`,"forgot.sentTitle":`Check your email`,"forgot.sent":`If this account exists and has an email address, a link is on its way. It works for one hour. If nothing arrives, ask an admin.`,"forgot.askAdmin":`Ask an admin to reset your password. This installation does not send reset emails.`,"link.checking":`Checking your link…`,"link.invalidTitle":`This link no longer works`,"link.invalid":`The link has expired or was already used. Sign in with your password, or ask for a new link.`,"link.welcome":`Welcome, {name}`,"link.choose":`Choose a password for {name}.`,"link.replaces":`This browser is signed in as {name}. All its tabs will switch to the other account.`,"code.label":`Code`,"code.enter":`Enter the code from your authenticator app, or a recovery code.`,"code.lost":`Lost both? An admin can reset two-step verification for you.`,"code.verify":`Verify`,"code.noKey":`The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.`,"code.wrong":`The code is incorrect or was already used. Try the next one.`,"factor.title":`Two-step verification`,"factor.off":`Two-step verification is off. With it, signing in also takes a code from an app on your phone.`,"factor.on":{one:`Two-step verification is on. You have 1 recovery code left.`,other:`Two-step verification is on. You have {count} recovery codes left.`},"factor.provider":`You sign in with your company account. Set up two-step verification there.`,"factor.required":`Your team requires two-step verification.`,"factor.add":`Set up`,"factor.replace":`Replace app`,"factor.renew":`New recovery codes`,"factor.renewExplain":`Your current recovery codes will stop working.`,"factor.remove":`Turn off`,"factor.removeExplain":`Your password alone will be enough to sign in.`,"enroll.title":`Set up your authenticator app`,"enroll.password":`Confirm your password first. When you finish, your other devices are signed out.`,"enroll.scan":`Scan this with an authenticator app on your phone.`,"enroll.qr":`QR code for your authenticator app`,"enroll.manual":`Or type this key into the app:`,"enroll.code":`6-digit code from the app`,"enroll.current":`Code from your previous app, or a recovery code`,"recovery.title":`Save your recovery codes`,"recovery.explain":`If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.`,"recovery.download":`Download`,"recovery.saved":`I have saved them`}
-,ct={back:`Zurück zur Anmeldung`,continue:`Weiter`,wait:{one:`Zu viele Versuche. Bitte warten Sie eine Minute.`,other:`Zu viele Versuche. Bitte warten Sie {count} Minuten.`},"forgot.title":`Passwort zurücksetzen`,"forgot.explain":`Wir senden Ihnen per E-Mail einen Link, mit dem Sie ein neues Passwort wählen.`,"forgot.send":`Link senden`,"forgot.sentTitle":`Prüfen Sie Ihr Postfach`,"forgot.sent":`Wenn dieses Konto existiert und eine E-Mail-Adresse hat, ist ein Link unterwegs. Er gilt eine Stunde. Falls nichts ankommt, wenden Sie sich an einen Administrator.`,"forgot.askAdmin":`Bitten Sie einen Administrator, Ihr Passwort zurückzusetzen. Diese Installation versendet dafür keine E-Mails.`,"link.checking":`Ihr Link wird geprüft…`,"link.invalidTitle":`Dieser Link gilt nicht mehr`,"link.invalid":`Der Link ist abgelaufen oder wurde schon verwendet. Melden Sie sich mit Ihrem Passwort an oder fordern Sie einen neuen Link an.`,"link.welcome":`Willkommen, {name}`,"link.choose":`Wählen Sie ein Passwort für {name}.`,"link.replaces":`Dieser Browser ist als {name} angemeldet. Alle seine Tabs wechseln zum anderen Konto.`,"code.label":`Code`,"code.enter":`Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.`,"code.lost":`Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.`,"code.verify":`Bestätigen`,"code.noKey":`Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.`,"code.wrong":`Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.`,"factor.title":`Zweistufige Anmeldung`,"factor.off":`Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.`,"factor.on":{one:`Die zweistufige Anmeldung ist an. Sie haben noch 1 Wiederherstellungscode.`,other:`Die zweistufige Anmeldung ist an. Sie haben noch {count} Wiederherstellungscodes.`},"factor.provider":`Sie melden sich mit Ihrem Firmenkonto an. Richten Sie die zweistufige Anmeldung dort ein.`,"factor.required":`Ihr Team verlangt die zweistufige Anmeldung.`,"factor.add":`Einrichten`,"factor.replace":`App ersetzen`,"factor.renew":`Neue Wiederherstellungscodes`,"factor.renewExplain":`Ihre bisherigen Wiederherstellungscodes werden ungültig.`,"factor.remove":`Ausschalten`,"factor.removeExplain":`Zum Anmelden genügt dann Ihr Passwort.`,"enroll.title":`Authenticator-App einrichten`,"enroll.password":`Bestätigen Sie zuerst Ihr Passwort. Nach der Einrichtung sind Ihre anderen Geräte abgemeldet.`,"enroll.scan":`Scannen Sie dies mit einer Authenticator-App auf Ihrem Telefon.`,"enroll.qr":`QR-Code für Ihre Authenticator-App`,"enroll.manual":`Oder geben Sie diesen Schlüssel in die App ein:`,"enroll.code":`6-stelliger Code aus der App`,"enroll.current":`Code aus der bisherigen App oder Wiederherstellungscode`,"recovery.title":`Wiederherstellungscodes sichern`,"recovery.explain":`Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.`,"recovery.download":`Herunterladen`,"recovery.saved":`Ich habe sie gesichert`}
-,K=e(n,{de:async()=>({default:ct})})
-;function q(e){return e.code===`too_many_attempts`?K(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?K(`code.noKey`):e.code===`link_invalid`?K(`link.invalid`):e.code===`wrong_code`?K(`code.wrong`):v(e)}
-var J=(e,t)=>String(e.get(t)??``)
-;function Y({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:c}){let l=ee(null)
-;return _(()=>{l.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
-},[e,t]),G(`form`,{ref:l,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
-},children:[G(`h1`,{children:e}),c,G(ae,{text:r}),t&&G(s,{type:`submit`,primary:!0,disabled:n,children:t}),!i&&G(s,{bare:!!t,onClick:o,children:K(`back`)})]})}
-var X=({name:e=`code`,label:t=K(`code.label`)})=>G($,{label:t,name:e,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
-;function lt({Form:e,codes:t,onDone:n}){let r=`data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join(`\r
+var n={back:`Back to sign-in`,continue:`Continue`,wait:{one:`Too many attempts. Try again in a minute.`,other:`Too many attempts. Try again in {count} minutes.`},"forgot.title":`Reset your password`,"forgot.explain":`We will email you a link to choose a new password.`,"forgot.send":`Send link`,"forgot.sentTitle":`Check your email`,"forgot.sent":`If this account exists and has an email address, a link is on its way. It works for one hour. If nothing arrives, ask an admin.`,"forgot.askAdmin":`Ask an admin to reset your password. This installation does not send reset emails.`,"link.checking":`Checking your link…`,"link.invalidTitle":`This link no longer works`,"link.invalid":`The link has expired or was already used. Sign in with your password, or ask for a new link.`,"link.welcome":`Welcome, {name}`,"link.choose":`Choose a password for {name}.`,"link.replaces":`This browser is signed in as {name}. All its tabs will switch to the other account.`,"code.label":`Code`,"code.enter":`Enter the code from your authenticator app, or a recovery code.`,"code.lost":`Lost both? An admin can reset two-step verification for you.`,"code.verify":`Verify`,"code.noKey":`The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.`,"code.wrong":`The code is incorrect or was already used. Try the next one.`,"factor.title":`Two-step verification`,"factor.off":`Two-step verification is off. With it, signing in also takes a code from an app on your phone.`,"factor.on":{one:`Two-step verification is on. You have 1 recovery code left.`,other:`Two-step verification is on. You have {count} recovery codes left.`},"factor.provider":`You sign in with your company account. Set up two-step verification there.`,"factor.required":`Your admin requires two-step verification.`,"factor.add":`Set up`,"factor.replace":`Replace app`,"factor.renew":`New recovery codes`,"factor.renewExplain":`Your current recovery codes will stop working.`,"factor.remove":`Turn off`,"factor.removeExplain":`Your password alone will be enough to sign in.`,"enroll.title":`Set up your authenticator app`,"enroll.password":`Confirm your password first. When you finish, your other devices are signed out.`,"enroll.scan":`Scan this with an authenticator app on your phone.`,"enroll.qr":`QR code for your authenticator app`,"enroll.manual":`Or type this key into the app:`,"enroll.code":`6-digit code from the app`,"enroll.current":`Code from your previous app, or a recovery code`,"recovery.title":`Save your recovery codes`,"recovery.explain":`If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.`,"recovery.download":`Download`,"recovery.saved":`I have saved them`}
+,st={back:`Zurück zur Anmeldung`,continue:`Weiter`,wait:{one:`Zu viele Versuche. Bitte warten Sie eine Minute.`,other:`Zu viele Versuche. Bitte warten Sie {count} Minuten.`},"forgot.title":`Passwort zurücksetzen`,"forgot.explain":`Wir senden Ihnen per E-Mail einen Link, mit dem Sie ein neues Passwort wählen.`,"forgot.send":`Link senden`,"forgot.sentTitle":`Prüfen Sie Ihr Postfach`,"forgot.sent":`Wenn dieses Konto existiert und eine E-Mail-Adresse hat, ist ein Link unterwegs. Er gilt eine Stunde. Falls nichts ankommt, wenden Sie sich an einen Administrator.`,"forgot.askAdmin":`Bitten Sie einen Administrator, Ihr Passwort zurückzusetzen. Diese Installation versendet dafür keine E-Mails.`,"link.checking":`Ihr Link wird geprüft…`,"link.invalidTitle":`Dieser Link gilt nicht mehr`,"link.invalid":`Der Link ist abgelaufen oder wurde schon verwendet. Melden Sie sich mit Ihrem Passwort an oder fordern Sie einen neuen Link an.`,"link.welcome":`Willkommen, {name}`,"link.choose":`Wählen Sie ein Passwort für {name}.`,"link.replaces":`Dieser Browser ist als {name} angemeldet. Alle seine Tabs wechseln zum anderen Konto.`,"code.label":`Code`,"code.enter":`Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.`,"code.lost":`Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.`,"code.verify":`Bestätigen`,"code.noKey":`Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.`,"code.wrong":`Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.`,"factor.title":`Zweistufige Anmeldung`,"factor.off":`Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.`,"factor.on":{one:`Die zweistufige Anmeldung ist an. Sie haben noch 1 Wiederherstellungscode.`,other:`Die zweistufige Anmeldung ist an. Sie haben noch {count} Wiederherstellungscodes.`},"factor.provider":`Sie melden sich mit Ihrem Firmenkonto an. Richten Sie die zweistufige Anmeldung dort ein.`,"factor.required":`Ihr Admin verlangt die zweistufige Anmeldung.`,"factor.add":`Einrichten`,"factor.replace":`App ersetzen`,"factor.renew":`Neue Wiederherstellungscodes`,"factor.renewExplain":`Ihre bisherigen Wiederherstellungscodes werden ungültig.`,"factor.remove":`Ausschalten`,"factor.removeExplain":`Zum Anmelden genügt dann Ihr Passwort.`,"enroll.title":`Authenticator-App einrichten`,"enroll.password":`Bestätigen Sie zuerst Ihr Passwort. Nach der Einrichtung sind Ihre anderen Geräte abgemeldet.`,"enroll.scan":`Scannen Sie dies mit einer Authenticator-App auf Ihrem Telefon.`,"enroll.qr":`QR-Code für Ihre Authenticator-App`,"enroll.manual":`Oder geben Sie diesen Schlüssel in die App ein:`,"enroll.code":`6-stelliger Code aus der App`,"enroll.current":`Code aus der bisherigen App oder Wiederherstellungscode`,"recovery.title":`Wiederherstellungscodes sichern`,"recovery.explain":`Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.`,"recovery.download":`Herunterladen`,"recovery.saved":`Ich habe sie gesichert`}
+,q=e(n,{de:async()=>({default:st})})
+;function J(e){return e.code===`too_many_attempts`?q(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?q(`code.noKey`):e.code===`link_invalid`?q(`link.invalid`):e.code===`wrong_code`?q(`code.wrong`):_(e)}
+var Y=(e,t)=>String(e.get(t)??``)
+;function X({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){let c=u(null)
+;return d(()=>{c.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
+},[e,t]),x(`form`,{ref:c,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
+},children:[x(`h1`,{children:e}),s,x(m,{text:r}),t&&x(b,{type:`submit`,primary:!0,disabled:n,children:t}),!i&&x(b,{bare:!!t,onClick:o,children:q(`back`)})]})}
+var Z=({name:e=`code`,label:t=q(`code.label`)})=>x(S,{label:t,name:e,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
+;function ct({Form:e,codes:t,onDone:n}){let r=`data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join(`\r
 `)}\r
 `)}`
-;return G(e,{title:K(`recovery.title`),action:K(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[G(`p`,{children:K(`recovery.explain`)}),G(`ul`,{class:`recovery-codes`,children:t.map(e=>G(`li`,{children:e},e))}),G(s,{icon:l,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:K(`recovery.download`)})]})}
-var ut=e=>a(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:u()}})
-;function dt({Form:e,credentials:t,secret:n,replaces:r,onDone:i,onClose:o}){let{busy:s,error:c,run:l}=g(q)
-,d=b(n)
-,f=b(null)
-;ne(()=>{n||l(async()=>d.value=await ut(t))
+;return x(e,{title:q(`recovery.title`),action:q(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[x(`p`,{children:q(`recovery.explain`)}),x(`ul`,{class:`recovery-codes`,children:t.map(e=>x(`li`,{children:e},e))}),x(b,{icon:i,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:q(`recovery.download`)})]})}
+var lt=e=>s(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:o()}})
+;function ut({Form:e,credentials:t,secret:n,replaces:r,onDone:i,onClose:c}){let{busy:l,error:u,run:d}=g(J)
+,f=T(n)
+,p=T(null)
+;te(()=>{n||d(async()=>f.value=await lt(t))
 },[]);
-let m=async e=>{let n={code:J(e,`code`),current_code:J(e,`current`)||null}
-,r={...t,...n,secret:d.peek()?.secret??``,device:u()}
-,i=a(`POST /v1/sign-in/second-factor/enable`,{body:r})
-;h.peek()&&await x(i.then(({signed_in:e})=>e)),f.value=await i
+let ee=async e=>{let n={code:Y(e,`code`),current_code:Y(e,`current`)||null}
+,r={...t,...n,secret:f.peek()?.secret??``,device:o()}
+,i=s(`POST /v1/sign-in/second-factor/enable`,{body:r})
+;v.peek()&&await a(i.then(({signed_in:e})=>e)),p.value=await i
 }
-,{value:_}=f
-;return _?G(lt,{Form:e,codes:_.recovery_codes,onDone:()=>i(_.signed_in)}):G(e,{title:K(`enroll.title`),action:d.value&&K(`code.verify`),disabled:s.value,error:c.value,onSubmit:e=>void l(()=>m(e)),onClose:o,children:[G(`p`,{children:[!h.value&&K(`factor.required`),` `,K(`enroll.scan`)]}),d.value&&G(p,{children:[G(en,{text:d.value.uri}),G(`p`,{class:`soft`,children:[K(`enroll.manual`),` `,G(`code`,{class:`setup-key`,children:d.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),G($,{label:K(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),r&&G(X,{name:`current`,label:K(`enroll.current`)})]})]})}
-function en({text:e}){let{data:t,size:n}=function(e,t){let{ecc:n=`L`,boostEcc:r=!1,minVersion:i=1,maxVersion:a=40,maskPattern:o=-1,border:s=1}=t||{}
-,c=typeof e==`string`?e===``?[]:B(e)?[function(e){if(!B(e))throw RangeError(`String contains non-numeric characters`);let t=[]
+,{value:m}=p
+;return m?x(ct,{Form:e,codes:m.recovery_codes,onDone:()=>i(m.signed_in)}):x(e,{title:q(`enroll.title`),action:f.value&&q(`code.verify`),disabled:l.value,error:u.value,onSubmit:e=>void d(()=>ee(e)),onClose:c,children:[x(`p`,{children:[!v.value&&q(`factor.required`),` `,q(`enroll.scan`)]}),f.value&&x(y,{children:[x(dt,{text:f.value.uri}),x(`p`,{class:`soft`,children:[q(`enroll.manual`),` `,x(`code`,{class:`setup-key`,children:f.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),x(S,{label:q(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),r&&x(Z,{name:`current`,label:q(`enroll.current`)})]})]})}
+function dt({text:e}){let{data:t,size:n}=function(e,t){let{ecc:n=`L`,boostEcc:r=!1,minVersion:i=1,maxVersion:a=40,maskPattern:o=-1,border:s=1}=t||{}
+,c=typeof e==`string`?e===``?[]:V(e)?[function(e){if(!V(e))throw RangeError(`String contains non-numeric characters`);let t=[]
 ;for(let n=0
 ;n<e.length;){let r=Math.min(e.length-n,3)
-;F(Number.parseInt(e.substring(n,n+r),10),r*3+1,t),n+=r
-}return new L(tt,e.length,t)}(e)]:V(e)?[function(e){if(!V(e))throw RangeError(`String contains unencodable characters in alphanumeric mode`);let t=[]
+;I(Number.parseInt(e.substring(n,n+r),10),r*3+1,t),n+=r
+}return new R(et,e.length,t)}(e)]:H(e)?[function(e){if(!H(e))throw RangeError(`String contains unencodable characters in alphanumeric mode`);let t=[]
 ,n=0
 ;for(;n+2<=e.length;n+=2){let r=k.indexOf(e.charAt(n))*45
-;r+=k.indexOf(e.charAt(n+1)),F(r,11,t)
-}return n<e.length&&F(k.indexOf(e.charAt(n)),6,t),new L(nt,e.length,t)}(e)]:[z(function(e){e=encodeURI(e);
+;r+=k.indexOf(e.charAt(n+1)),I(r,11,t)
+}return n<e.length&&I(k.indexOf(e.charAt(n)),6,t),new R(tt,e.length,t)}(e)]:[B(function(e){e=encodeURI(e);
 let t=[]
 ;for(let n=0
 ;n<e.length;n++)e.charAt(n)===`%`?(t.push(Number.parseInt(e.substring(n+1,n+3),16)),n+=2):t.push(e.charCodeAt(n));
-return t}(e))]:Array.isArray(e)?[z(e)]:void 0
-;if(!c)throw Error(`uqr only supports encoding string and binary data, but got: ${typeof e}`);let l=ot(c,oe[n],i,a,o,r)
-,u=st({version:l.version,maskPattern:l.mask,size:l.size,data:l.modules,types:l.types},s)
+return t}(e))]:Array.isArray(e)?[B(e)]:void 0
+;if(!c)throw Error(`uqr only supports encoding string and binary data, but got: ${typeof e}`);let l=at(c,oe[n],i,a,o,r)
+,u=ot({version:l.version,maskPattern:l.mask,size:l.size,data:l.modules,types:l.types},s)
 ;return t?.invert&&(u.data=u.data.map(e=>e.map(e=>!e))),t?.onEncoded?.(u),u}(e,{border:4})
 ,r=t.flatMap((e,t)=>e.map((e,n)=>e?`M${n} ${t}h1v1h-1z`:``))
-;return G(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":K(`enroll.qr`),children:[G(`rect`,{width:n,height:n,fill:`#fff`}),G(`path`,{d:r.join(``),fill:`#000`})]})}
-var Z=8
-;function tn(e){return e.code===`wrong_password`?T(`password.wrong`):e.code===`no_password`?T(`password.none`):v(e)}
-function nn(e){let t=J(e,`new`)
-;return[...t].length<Z?T(`password.short`,{length:Z}):t===e.get(`again`)?``:T(`password.differs`)}
-function rn(){let{busy:e,error:t,run:n}=g(tn)
-;return{busy:e,error:t,submit:async(e,r,i)=>{let o={current:r,new:J(e,`new`)}
-;return t.value=nn(e)||(o.new===r?T(`password.same`):``),!t.value&&n(()=>x(a(`POST /v1/agents/me/password`,{token:i,body:o})))}}}
-var Q=({agent:e})=>G(p,{children:[G(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:e}),G($,{label:T(`password.new`),hint:T(`password.hint`,{length:Z}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),G($,{label:T(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
-;function r({onClose:e}){let{busy:t,error:n,submit:r}=rn()
-,i=b(!1)
-,a=async e=>{await r(e,String(e.get(`current`)??``),h.peek()?.token??``)&&(i.value=!0)
+;return x(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":q(`enroll.qr`),children:[x(`rect`,{width:n,height:n,fill:`#fff`}),x(`path`,{d:r.join(``),fill:`#000`})]})}
+var Q=8
+;function en(e){return e.code===`wrong_password`?p(`password.wrong`):e.code===`no_password`?p(`password.none`):_(e)}
+function tn(e){let t=Y(e,`new`)
+;return[...t].length<Q?p(`password.short`,{length:Q}):t===e.get(`again`)?``:p(`password.differs`)}
+function nn(){let{busy:e,error:t,run:n}=g(en)
+;return{busy:e,error:t,submit:async(e,r,i)=>{let o={current:r,new:Y(e,`new`)}
+;return t.value=tn(e)||(o.new===r?p(`password.same`):``),!t.value&&n(()=>a(s(`POST /v1/agents/me/password`,{token:i,body:o})))}}}
+var $=({agent:e})=>x(y,{children:[x(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:e}),x(S,{label:p(`password.new`),hint:p(`password.hint`,{length:Q}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),x(S,{label:p(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
+;function r({onClose:e}){let{busy:t,error:n,submit:r}=nn()
+,i=T(!1)
+,a=async e=>{await r(e,String(e.get(`current`)??``),v.peek()?.token??``)&&(i.value=!0)
 }
-;return G(S,{title:T(`password.change`),action:i.value?void 0:T(`password.save`),disabled:t.value,error:n.value,onSubmit:e=>void a(e),onClose:e,children:i.value?G(`p`,{role:`status`,children:T(`password.done`)}):G(p,{children:[G($,{label:T(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),G(Q,{agent:h.value?.agent??``})]})},i.value)}
-function an({credentials:e,token:t}){let{busy:n,error:r,submit:i}=rn()
-;return G(Y,{title:T(`password.choose`),action:T(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:d,children:[G(`p`,{children:T(`password.temporary`)}),G(Q,{agent:e.agent})]})}
+;return x(h,{title:p(`password.change`),action:i.value?void 0:p(`password.save`),disabled:t.value,error:n.value,onSubmit:e=>void a(e),onClose:e,children:i.value?x(`p`,{role:`status`,children:p(`password.done`)}):x(y,{children:[x(S,{label:p(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),x($,{agent:v.value?.agent??``})]})},i.value)}
+function an({credentials:e,token:t}){let{busy:n,error:r,submit:i}=nn()
+;return x(X,{title:p(`password.choose`),action:p(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:K,children:[x(`p`,{children:p(`password.temporary`)}),x($,{agent:e.agent})]})}
 var on=[300,700,1500,3e3]
 ;function sn(){let{busy:e,error:t,run:n}=g()
-,r=b(!1)
-,i=async e=>{await a(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:o()}}),r.value=!0
+,r=T(!1)
+,i=async e=>{await s(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:ie()}}),r.value=!0
 }
-;return G(Y,{title:K(r.value?`forgot.sentTitle`:`forgot.title`),action:r.value?void 0:K(`forgot.send`),disabled:e.value,error:t.value,onSubmit:e=>void n(()=>i(J(e,`agent`))),onClose:d,children:[G(`p`,{role:`status`,children:K(r.value?`forgot.sent`:`forgot.explain`)}),!r.value&&G($,{label:T(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
-var cn=()=>G(Y,{title:K(`forgot.title`),onClose:d,children:G(`p`,{children:K(`forgot.askAdmin`)})})
+;return x(X,{title:q(r.value?`forgot.sentTitle`:`forgot.title`),action:r.value?void 0:q(`forgot.send`),disabled:e.value,error:t.value,onSubmit:e=>void n(()=>i(Y(e,`agent`))),onClose:K,children:[x(`p`,{role:`status`,children:q(r.value?`forgot.sent`:`forgot.explain`)}),!r.value&&x(S,{label:p(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
+var cn=()=>x(X,{title:q(`forgot.title`),onClose:K,children:x(`p`,{children:q(`forgot.askAdmin`)})})
 ,ln=()=>history.replaceState(null,``,location.pathname)
 ;async function un(e,t){for(let n
- of on)try{return await rr(e,t)}catch(e){if(!(e instanceof ie))throw e;await i(n)
-}d()
+ of on)try{return await l(e,t)}catch(e){if(!(e instanceof ee))throw e;await re(n)
+}K()
 }
-function dn({link:e}){let{data:t,problem:n}=y(()=>a(`POST /v1/sign-in/link`,{body:e}),e.key)
-,{busy:r,error:i,run:o}=g(q)
-,s=async t=>{await a(`POST /v1/sign-in/link/password`,{body:{link:e,new:t}}),ln(),await un(e.account,t)
+function dn({link:e}){let{data:t,problem:n}=f(()=>s(`POST /v1/sign-in/link`,{body:e}),e.key)
+,{busy:r,error:i,run:a}=g(J)
+,o=async t=>{await s(`POST /v1/sign-in/link/password`,{body:{link:e,new:t}}),ln(),await un(e.account,t)
 }
-,l=e=>{i.value=nn(e),i.value||o(()=>s(J(e,`new`)))
+,c=e=>{i.value=tn(e),i.value||a(()=>o(Y(e,`new`)))
 }
-,u=()=>{ln(),d()
+,l=()=>{ln(),K()
 }
-,{value:f}=t
-;if(!f)return G(Y,{title:n.value?K(`link.invalidTitle`):T(`password.choose`),onClose:u,children:G(`p`,{role:`status`,children:K(n.value?`link.invalid`:`link.checking`)})});let p=sr()
-;return G(Y,{title:f.invitation?K(`link.welcome`,{name:c(f.nick)}):K(`forgot.title`),action:T(`password.save`),disabled:r.value,error:i.value,onSubmit:l,onClose:u,children:[G(`p`,{children:K(`link.choose`,{name:e.account})}),p&&p.agent!==e.account&&G(`p`,{class:`soft`,children:K(`link.replaces`,{name:p.agent})}),G(Q,{agent:e.account})]})}
-function er({onClose:e}){let t=b(null)
+,{value:u}=t
+;if(!u)return x(X,{title:n.value?q(`link.invalidTitle`):p(`password.choose`),onClose:l,children:x(`p`,{role:`status`,children:q(n.value?`link.invalid`:`link.checking`)})});let d=er()
+;return x(X,{title:u.invitation?q(`link.welcome`,{name:rn(u.nick)}):q(`forgot.title`),action:p(`password.save`),disabled:r.value,error:i.value,onSubmit:c,onClose:l,children:[x(`p`,{children:q(`link.choose`,{name:e.account})}),d&&d.agent!==e.account&&x(`p`,{class:`soft`,children:q(`link.replaces`,{name:d.agent})}),x($,{agent:e.account})]})}
+function ne({onClose:e}){let t=T(null)
 ,n=()=>t.value=null
 ,{value:r}=t
-;return r?r===`add`||r===`replace`?G(ir,{replaces:r===`replace`,onClose:n}):G(ar,{task:r,onClose:n}):G(te,{onChoose:e=>t.value=e,onClose:e})}
+;return r?r===`add`||r===`replace`?x(ir,{replaces:r===`replace`,onClose:n}):x(ar,{task:r,onClose:n}):x(rr,{onChoose:e=>t.value=e,onClose:e})}
 function tr({password:e,second_factor:t,second_factor_required:n}){return e===`none`?[]:t?n?[`renew`,`replace`]:[`renew`,`replace`,`remove`]:[`add`]}
-function nr({password:e,second_factor:t,recovery_codes:n}){return e===`none`?K(`factor.provider`):t?K(`factor.on`,{count:n}):K(`factor.off`)}
-function te({onChoose:e,onClose:t}){let{data:n,problem:r}=y(()=>a(`GET /v1/agents/me/account`,{}),``)
+function nr({password:e,second_factor:t,recovery_codes:n}){return e===`none`?q(`factor.provider`):t?q(`factor.on`,{count:n}):q(`factor.off`)}
+function rr({onChoose:e,onClose:t}){let{data:n,problem:r}=f(()=>s(`GET /v1/agents/me/account`,{}),``)
 ,{value:i}=n
-;return G(S,{title:K(`factor.title`),error:r.value?m(r.value):``,onClose:t,children:[G(`p`,{role:`status`,children:i&&nr(i)}),i&&G(`div`,{class:`factor-tasks`,children:tr(i).map(t=>G(s,{primary:t===`add`,onClick:()=>e(t),children:K(`factor.${t}`)},t))})]},!i)}
-function ir({replaces:e,onClose:t}){let{busy:n,error:r,run:i}=g(e=>e.code===`sign_in_failed`?T(`password.wrong`):q(e))
-,a=b(null)
-,o=async e=>{let t={agent:h.peek()?.agent??``,password:e}
-;a.value={credentials:t,secret:await ut(t)}
+;return x(h,{title:q(`factor.title`),error:r.value?rt(r.value):``,onClose:t,children:[x(`p`,{role:`status`,children:i&&nr(i)}),i&&x(`div`,{class:`factor-tasks`,children:tr(i).map(t=>x(b,{primary:t===`add`,onClick:()=>e(t),children:q(`factor.${t}`)},t))})]},!i)}
+function ir({replaces:e,onClose:t}){let{busy:n,error:r,run:i}=g(e=>e.code===`sign_in_failed`?p(`password.wrong`):J(e))
+,a=T(null)
+,o=async e=>{let t={agent:v.peek()?.agent??``,password:e}
+;a.value={credentials:t,secret:await lt(t)}
 }
-;return a.value?G(dt,{Form:S,...a.value,replaces:e,onDone:t,onClose:t}):G(S,{title:K(`enroll.title`),action:K(`continue`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o(J(e,`password`))),onClose:t,children:[G(`p`,{children:K(`enroll.password`)}),G($,{label:T(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
-function ar({task:e,onClose:t}){let{busy:n,error:r,run:i}=g(q)
-,o=b(null)
-,s=async n=>{if(e===`remove`)return a(`POST /v1/agents/me/second-factor/remove`,{body:n}).then(t);o.value=(await a(`POST /v1/agents/me/second-factor/recovery-codes`,{body:n})).recovery_codes
+;return a.value?x(ut,{Form:h,...a.value,replaces:e,onDone:t,onClose:t}):x(h,{title:q(`enroll.title`),action:q(`continue`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o(Y(e,`password`))),onClose:t,children:[x(`p`,{children:q(`enroll.password`)}),x(S,{label:p(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
+function ar({task:e,onClose:t}){let{busy:n,error:r,run:i}=g(J)
+,a=T(null)
+,o=async n=>{if(e===`remove`)return s(`POST /v1/agents/me/second-factor/remove`,{body:n}).then(t);a.value=(await s(`POST /v1/agents/me/second-factor/recovery-codes`,{body:n})).recovery_codes
 }
-;return o.value?G(lt,{Form:S,codes:o.value,onDone:t}):G(S,{title:K(`factor.title`),action:K(`factor.${e}`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>s({code:J(e,`code`)})),onClose:t,children:[G(`p`,{children:[K(`factor.${e}Explain`),` `,K(`code.enter`)]}),G(X,{})]})}
-function or({step:e}){switch(e.kind){case`forgot`:return e.byEmail?G(sn,{}):G(cn,{});case`link`:return G(dn,{link:e.link});case`code`:return G(re,{credentials:e.credentials});case`temporary`:return G(an,{credentials:e.credentials,token:e.token});case`setup`:return G(dt,{Form:Y,credentials:e.credentials,onDone:t=>f(t,e.credentials.password),onClose:d})}}
-function re({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=g(q)
-;return G(Y,{title:K(`factor.title`),action:K(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>rr(e,t,J(n,`code`))),onClose:d,children:[G(`p`,{children:K(`code.enter`)}),G(X,{}),G(`p`,{class:`soft`,children:K(`code.lost`)})]})}
-export{r as PasswordDialog,er as SecondFactorDialog,or as Step};
+;return a.value?x(ct,{Form:h,codes:a.value,onDone:t}):x(h,{title:q(`factor.title`),action:q(`factor.${e}`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o({code:Y(e,`code`)})),onClose:t,children:[x(`p`,{children:[q(`factor.${e}Explain`),` `,q(`code.enter`)]}),x(Z,{})]})}
+function or({step:e}){switch(e.kind){case`forgot`:return e.byEmail?x(sn,{}):x(cn,{});case`link`:return x(dn,{link:e.link});case`code`:return x(sr,{credentials:e.credentials});case`temporary`:return x(an,{credentials:e.credentials,token:e.token});case`setup`:return x(ut,{Form:X,credentials:e.credentials,onDone:t=>c(t,e.credentials.password),onClose:K})}}
+function sr({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=g(J)
+;return x(X,{title:q(`factor.title`),action:q(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>l(e,t,Y(n,`code`))),onClose:K,children:[x(`p`,{children:q(`code.enter`)}),x(Z,{}),x(`p`,{class:`soft`,children:q(`code.lost`)})]})}
+export{r as PasswordDialog,ne as SecondFactorDialog,or as Step};

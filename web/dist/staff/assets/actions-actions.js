@@ -1,47 +1,70 @@
-import{n as e,r as t}from"./runs.js";import{i as n,n as r,t as D}from"./RunDetails.js";import{Cn as a,Dn as o,En as s,Jn as c,Nn as l,Qt as u,Sr as d,Tr as f,Tt as p,Ur as m,ft as h,ii as g,jr as _,mt as v,nr as y,pt as b,qr as x,ri as S,vt as C,wr as w}from"./shared.js";import{n as T,t as E}from"./ArgumentFields.js";import{i,t as O}from"./Values.js";var k=[`action_open`,`action_unresolved`,`no_proposal`,`no_action`]
-;function A(e){let n=k.find(t=>t===e.code)
-;if(n)return t(`error.${n}`);let r=e.detail?.replace(/arguments\/([^:]+):/g,(e,t)=>w(t))
-;return e.code===`invalid_arguments`&&f(r??``)||v(e)}
-function j(e){return b(()=>c(`GET /v1/sessions/{session}/actions`,{path:{session:e}}),e,l.value?.version).data.value?.actions??[]}
-function M({desk:t,one:n}){return e(n.model.events.value).filter(({stage:e})=>e===`approval`||e===`unknown`).map(e=>s(N,{desk:t,one:n,run:e},`${e.proposed.seq} ${e.stage}`))}
-function N({desk:e,one:n,run:r}){let{seq:c,action:l,at:f,needs_confirmation:g,is_repeat:v}=r.proposed
-,{phase:b,audience:x,isClosed:S,customer:w}=n.facts.value
-,T=n.model.events.value
-,E=T.findLast(e=>e.type===`action`&&e.proposal===c)?.seq??c
-,i=T.some(e=>e.type===`message`&&e.by===w&&e.seq>E)
-,O=j(n.session).find(({name:e})=>e===l)?.parameters
-,k=h(A)
-,M=r.stage===`approval`
-,N={session:n.session,proposal:c}
-,P=async t=>{let r=d()
-;M?await y(`POST /v1/sessions/{session}/actions/{proposal}/${t?`approve`:`decline`}`,{path:N,body:{id:r}}):await y(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:N,body:{id:r,happened:t}}),S&&(await n.readLateEvents(),e.lists.refresh())
+import{i as e,r as t}from"./runs.js";import{i as n,n as r,t as i}from"./RunDetails.js";import{Br as k,En as o,Gt as s,Ir as c,Vn as l,Xr as u,Yn as d,Zr as f,_r as M,at as m,bn as h,dt as g,ei as _,gn as v,hr as y,it as b,ot as x,ti as S,vr as C,vt as w,wr as T,yn as E}from"./shared.js";import{n as D,t as O}from"./ArgumentFields.js";import{a,t as A}from"./Values.js";import{U,p}from"./work.js";var N=[`action_open`,`action_unresolved`,`no_proposal`,`no_action`]
+;function P(t){let n=N.find(e=>e===t.code)
+;if(n)return e(`error.${n}`);let r=t.detail?.replace(/arguments\/([^:]+):/g,(e,t)=>M(t))
+;return t.code===`invalid_arguments`&&C(r??``)||x(t)}
+function F(e){return m(()=>l(`GET /v1/sessions/{session}/actions`,{path:{session:e}}),e,o.value?.version).data.value?.actions??[]}
+function I({desk:e,one:n}){return t(n.model.events.value).filter(({stage:e})=>e===`approval`||e===`unknown`).map(t=>E(L,{desk:e,one:n,run:t},`${t.proposed.seq} ${t.stage}`))}
+function L({desk:t,one:n,run:r}){let{seq:k,action:o,at:l,needs_confirmation:u,is_repeat:f}=r.proposed
+,{phase:M,audience:m,isClosed:_,customer:x}=n.facts.value
+,S=n.model.events.value
+,C=S.findLast(e=>e.type===`action`&&e.proposal===k)?.seq??k
+,D=S.some(e=>e.type===`message`&&e.by===x&&e.seq>C)
+,O=F(n.session).find(({name:e})=>e===o)?.parameters
+,a=b(P)
+,A=r.stage===`approval`
+,U={session:n.session,proposal:k}
+,p=async e=>{let r=y()
+;A?await d(`POST /v1/sessions/{session}/actions/{proposal}/${e?`approve`:`decline`}`,{path:U,body:{id:r}}):await d(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:U,body:{id:r,happened:e}}),_&&(await n.readLateEvents(),t.lists.refresh())
 }
-,F=(e,n)=>s(p,{"aria-disabled":k.busy.value,onClick:({detail:t})=>t<2&&void k.run(()=>P(e)),children:t(n)})
-,I=t(M?`approval`:`unknown`,{title:m(o(l))})
-;return s(`section`,{class:`action-card`,"aria-label":I,tabIndex:0,children:[s(`h3`,{class:`row`,children:[s(M?u:a,{}),s(`span`,{class:`grow`,children:I}),s(`time`,{class:`soft small-text`,dateTime:f,children:_(f)})]}),s(`p`,{children:t(M?g?`approval.confirmed`:`approval.unconfirmed`:`unknown.hint`)}),M&&v&&s(`b`,{children:t(`approval.repeat`)}),M&&i&&s(`b`,{children:t(`approval.since`)}),s(D,{run:r,schema:O}),s(C,{text:k.error.value}),S||b===`open`&&x===`all`?s(`div`,{class:`row`,children:[F(!0,M?`approve`:`happened`),F(!1,M?`decline`:`notHappened`)]}):s(`p`,{class:`soft`,children:t(`notYours`)})]})}
-function P({one:n}){let r=j(n.session)
-,D=e(n.model.events.value)
-;return r.length===0?null:s(`section`,{"aria-label":t(`actions`),children:[s(`h2`,{children:t(`actions`)}),r.map(e=>s(F,{session:n.session,action:e,runs:D.filter(({proposed:t})=>t.action===e.name)},e.name))]})}
-function F({session:e,action:D,runs:a}){let o=a.at(-1)
-,c=x(!1)
-,l=S(null)
-,u=()=>{l.current?.contains(document.activeElement)&&l.current.querySelector(`button`)?.focus(),c.value=!1
+,N=(t,n)=>E(w,{"aria-disabled":a.busy.value,onClick:({detail:e})=>e<2&&void a.run(()=>p(t)),children:e(n)})
+,I=e(A?`approval`:`unknown`,{title:c(h(o))})
+;return E(`section`,{class:`action-card`,"aria-label":I,tabIndex:0,children:[E(`h3`,{class:`row`,children:[E(A?s:v,{}),E(`span`,{class:`grow`,children:I}),E(`time`,{class:`soft small-text`,dateTime:l,children:T(l)})]}),E(`p`,{children:e(A?u?`approval.confirmed`:`approval.unconfirmed`:`unknown.hint`)}),A&&f&&E(`b`,{children:e(`approval.repeat`)}),A&&D&&E(`b`,{children:e(`approval.since`)}),E(i,{run:r,schema:O}),E(g,{text:a.error.value}),_||M===`open`&&m===`all`?E(`div`,{class:`row`,children:[N(!0,A?`approve`:`happened`),N(!1,A?`decline`:`notHappened`)]}):E(`p`,{class:`soft`,children:e(`notYours`)})]})}
+var R=64
+,z=({effect:e,bound:t,parameters:n})=>e===`read`&&t.length>0&&a(n).length===0
+,B=t=>t.code===`invalid_arguments`?e(`lookup.unverified`):P(t)
+;function V({one:t,action:{name:i,title:o},runs:s}){let{value:c}=t.facts
+,{busy:l,error:u,run:f}=b(B)
+,m=e=>f(()=>d(`POST /v1/sessions/{session}/actions`,{path:{session:t.session},body:{id:e,action:i}}))
+,h=s.findLast(({proposed:e})=>e.action===i)
+,g=U(c)||[...c.here.values()].some(({role:e})=>e===`bot`)
+,v=!s.some(({stage:e})=>e===`running`||e===`customer`)
+,x=!h&&p(c)&&v&&!g
+,S=t.model.events.value.some(({type:e,by:t})=>e===`message`&&t===c.customer)
+,C=`${s.length} ${c.link?.seq} ${S}`
+,D=k(``)
+;_(()=>{x&&!l.value&&D.value!==C&&(D.value=C,m(`once-${i}`.slice(0,R)))
+},[x,C,l.value]);
+let O=s.findLast(e=>e.proposed.action===i&&e.ended)
+,a=l.value||h?.stage===`running`
+,A=O?.ended&&O.stage!==`ok`?n(O.ended):``
+,N=O?.ended?e(`lookup.asOf`,{time:T(O.ended.at)}):``
+,P=a?e(`stage.running`):u.value||A||N
+,F=M(i,o)
+;return E(`section`,{class:`action-lookup`,"aria-label":F,children:[E(`h2`,{children:[F,p(c)&&E(w,{bare:!0,small:!0,"aria-disabled":a,onClick:()=>a||void m(y()),children:e(`lookup.refresh`)})]}),O?.stage===`ok`&&E(`div`,{children:E(r,{run:O})}),E(`p`,{role:`status`,class:`soft small-text`,children:p(c)?P:e(`lookup.unverified`)})]})}
+function H({one:n}){let r=F(n.session)
+,i=t(n.model.events.value)
+,k=r.filter(e=>!z(e))
+;return E(S,{children:[r.filter(z).map(e=>E(V,{one:n,action:e,runs:i},e.name)),k.length>0&&E(`section`,{"aria-label":e(`actions`),children:[E(`h2`,{children:e(`actions`)}),k.map(e=>E(j,{session:n.session,action:e,runs:i.filter(({proposed:t})=>t.action===e.name)},e.name))]})]})}
+function j({session:t,action:i,runs:o}){let s=o.at(-1)
+,c=k(!1)
+,l=u(null)
+,d=()=>{l.current?.contains(document.activeElement)&&l.current.querySelector(`button`)?.focus(),c.value=!1
 }
-,{ended:d,stage:f}=o??{}
-;return s(`div`,{ref:l,class:`action-item`,children:[s(p,{small:!0,"aria-expanded":c.value,onClick:()=>c.value=!c.value,children:s(`span`,{class:`cut`,children:w(D.name,D.title)})}),c.value&&s(I,{session:e,action:D,runs:a,onClose:u}),s(`p`,{role:`status`,class:`soft small-text`,children:o&&`${_((d??o.proposed).at)} · ${d&&d.outcome===f?n(d):t(`stage.${o.stage}`)}`}),o&&s(r,{run:o})]})}
-function I({session:e,action:n,runs:r,onClose:a}){let o=i(n.parameters)
-,c=x([])
-,l=x(null)
-,u=n.effect===`read`
-,{busy:f,error:m,run:_}=h(A)
-,v=S(null)
-;g(()=>v.current?.querySelector(`.field`)?.focus(),[]),g(()=>void v.current?.scrollIntoView({block:`nearest`}),[l.value]);
-let b=async t=>{t.preventDefault();
-let r=T(t.currentTarget,o)
-;if(c.value=r.invalid,r.invalid.length>0)return;if(!u&&!l.value){l.value=r.args;
-return}let D={id:d(),action:n.name,arguments:r.args}
-;await _(()=>y(`POST /v1/sessions/{session}/actions`,{path:{session:e},body:D}))&&a()
+,{ended:f,stage:m}=s??{}
+;return E(`div`,{ref:l,class:`action-item`,children:[E(w,{small:!0,"aria-expanded":c.value,onClick:()=>c.value=!c.value,children:E(`span`,{class:`cut`,children:M(i.name,i.title)})}),c.value&&E(W,{session:t,action:i,runs:o,onClose:d}),E(`p`,{role:`status`,class:`soft small-text`,children:s&&`${T((f??s.proposed).at)} · ${f&&f.outcome===m?n(f):e(`stage.${s.stage}`)}`}),s&&E(r,{run:s})]})}
+function W({session:t,action:n,runs:r,onClose:o}){let s=a(n.parameters)
+,c=k([])
+,l=k(null)
+,M=n.effect===`read`
+,{busy:m,error:h,run:_}=b(P)
+,v=u(null)
+;f(()=>v.current?.querySelector(`.field`)?.focus(),[]),f(()=>void v.current?.scrollIntoView({block:`nearest`}),[l.value]);
+let x=async e=>{e.preventDefault();
+let r=D(e.currentTarget,s)
+;if(c.value=r.invalid,r.invalid.length>0)return;if(!M&&!l.value){l.value=r.args;
+return}let i={id:y(),action:n.name,arguments:r.args}
+;await _(()=>d(`POST /v1/sessions/{session}/actions`,{path:{session:t},body:i}))&&o()
 }
-,w=r.filter(({stage:e})=>e===`ok`||e===`happened`)
-;return s(`form`,{ref:v,class:`action-form`,onSubmit:e=>void b(e),onInput:()=>l.value=null,children:[s(`p`,{class:`soft`,children:n.description}),s(E,{parameters:o,invalid:c.value}),s(`div`,{role:`status`,children:[l.value&&w.length>0&&s(`div`,{class:`action-details action-repeat`,children:[s(`b`,{children:t(`run.repeat`)}),w.map(e=>s(D,{run:e,schema:n.parameters},e.proposed.seq))]}),l.value&&s(`div`,{class:`action-details`,children:[s(`b`,{children:t(`run.warning`)}),s(O,{value:l.value,labels:new Map(o.map(({name:e,label:t})=>[e,t]))})]})]}),s(C,{text:m.value}),s(`div`,{class:`row`,children:[s(p,{type:`submit`,"aria-disabled":f.value,onClick:e=>e.detail>1&&e.preventDefault(),children:t(u?`run.read`:l.value?`run.write`:`run.review`)}),f.value?s(`span`,{class:`soft`,children:t(`run.sending`)}):s(p,{bare:!0,onClick:a,children:t(`cancel`)})]})]})}
-export{M as ActionCards,P as ActionPanel};
+,S=r.filter(({stage:e})=>e===`ok`||e===`happened`)
+;return E(`form`,{ref:v,class:`action-form`,onSubmit:e=>void x(e),onInput:()=>l.value=null,children:[E(`p`,{class:`soft`,children:n.description}),E(O,{parameters:s,invalid:c.value}),E(`div`,{role:`status`,children:[l.value&&S.length>0&&E(`div`,{class:`action-details action-repeat`,children:[E(`b`,{children:e(`run.repeat`)}),S.map(e=>E(i,{run:e,schema:n.parameters},e.proposed.seq))]}),l.value&&E(`div`,{class:`action-details`,children:[E(`b`,{children:e(`run.warning`)}),E(A,{value:l.value,labels:new Map(s.map(({name:e,label:t})=>[e,t]))})]})]}),E(g,{text:h.value}),E(`div`,{class:`row`,children:[E(w,{type:`submit`,"aria-disabled":m.value,onClick:e=>e.detail>1&&e.preventDefault(),children:e(M?`run.read`:l.value?`run.write`:`run.review`)}),m.value?E(`span`,{class:`soft`,children:e(`run.sending`)}):E(w,{bare:!0,onClick:o,children:e(`cancel`)})]})]})}
+export{I as ActionCards,H as ActionPanel};

@@ -1,104 +1,103 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./service-ServicePage.js`,`./shared.js`,`./shared.css`,`./Fields.js`,`./words.js`,`./Prose.js`,`./Link.js`,`./Fold.js`,`./Fields.css`,`./EntryForm.js`,`./Loaded.js`,`./Notice.js`,`./NewEntry.js`,`./name.js`,`./catalog.js`,`./edit.js`,`./templates.js`,`./Preview.js`,`./Copy.js`,`./Preview.css`]))=>i.map(i=>d[i])
-;import{C,Cn as nn,En as n,Et as r,Ft as i,Jn as a,Rt as o,S as s,Tt as U,Vr as D,ai as u,ci as d,ft as f,k,pt as m,qr as h,ri as g,si as A,vt as v,wr as y}from"./shared.js";import{a as M,t as ee}from"./Link.js";import{t as x}from"./Notice.js";import{n as S,r as z,t as w}from"./EntryForm.js";import{L,N,Q as te,S as ne,W,Y,Z,_,a as j,b,ct,g as ie,ot as E,r as P,rt,t as oe}from"./words.js";import{t as F}from"./Fold.js";import{n as I,r as T}from"./providers.js";import{n as R}from"./Copy.js";import{n as e,t as B}from"./Advice.js";import{i as V}from"./catalog.js";import{t as H}from"./Loaded.js";import{c,l}from"./Fields.js";var G=[`gmail`,`microsoft`,`other`]
-,K=[`oauth_token_url`,`oauth_client_id`,`oauth_client_secret`,`oauth_scope`]
-,q=[`smtp`,`from`,`username`,`password`,`connections`,...K]
-,se=/^https:\/\/login\.microsoftonline\.com\/([^/]*)\/oauth2\/v2\.0\/token$/
-,J={gmail:{values:{imap:`imaps://imap.gmail.com`,smtp:`smtp://smtp.gmail.com:587?tls=required`,authentication_server:`mx.google.com`},asks:[`from`,`password`]},microsoft:{values:{imap:`imaps://outlook.office365.com`,smtp:`smtp://smtp.office365.com:587?tls=required`,microsoft_authentication:!0,connections:1},asks:[`from`,`oauth_client_id`,`oauth_client_secret`]},other:{values:{},asks:[`imap`,`smtp`,`from`,`username`,`password`,`authentication_server`]}}
-;function O({label:e,help:t,children:r}){let i=u()
-,a={id:i,"aria-describedby":`${i}-notes`}
-;return n(`div`,{class:`admin-field`,children:[n(`div`,{class:`name`,children:n(`label`,{for:i,children:e})}),n(`div`,{children:[n(`div`,{class:`control`,children:r(a)}),n(`div`,{id:`${i}-notes`,class:`admin-notes`,children:n(`p`,{class:`soft`,children:t})})]})]})}
-function ce({stored:e,values:t,keys:r}){let i=M()
-,a=G.find(e=>(e=>Object.keys(e).every(n=>[`smtp`,`connections`].includes(n)||e[n]===t[n]))(J[e].values))??`other`
-,o=(n=`other`)=>{let r=[...Object.keys(J[a].values),...K,`oauth_refresh_token`,`password`,`authentication_server`,`microsoft_authentication`]
-;i.put(e,{...r.reduce((e,t)=>E(e,t,void 0),t),...J[n].values})
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./service-ServicePage.js`,`./shared.js`,`./shared.css`,`./EntryForm.js`,`./words.js`,`./Link.js`,`./Fields.js`,`./Prose.js`,`./Fold.js`,`./Fields.css`,`./Loaded.js`,`./Notice.js`,`./catalog.js`,`./edit.js`,`./templates.js`,`./NewEntry.js`,`./name.js`,`./i18n2.js`,`./Preview.js`,`./Copy.js`,`./Preview.css`,`./OwnHours.js`]))=>i.map(i=>d[i])
+;import{Br as R,E,Ot as n,Pr as r,Qr as i,Vn as a,Xr as o,_r as s,at as H,b,dt as u,ei as d,gn as f,it as p,jt as m,ti as h,vt as g,y,yn as v,yt as A}from"./shared.js";import{a as U,t as ee}from"./Link.js";import{t as x}from"./Notice.js";import{n as $,r as C,t as w}from"./EntryForm.js";import{L,N as te,Q as ne,S,W,Y,Z,_,a as j,b as M,ct,g as ie,ot as N,r as ae,rt,t as se}from"./words.js";import{t as P}from"./Fold.js";import{n as F,r as I}from"./providers.js";import{n as T}from"./Copy.js";import{n as e,t as z}from"./Advice.js";import{i as B}from"./catalog.js";import{t as V}from"./Loaded.js";import{c,l}from"./Fields.js";var D=[`gmail`,`microsoft`,`other`]
+,G=[`oauth_token_url`,`oauth_client_id`,`oauth_client_secret`,`oauth_scope`]
+,K=[`smtp`,`from`,`username`,`password`,`connections`,...G]
+,ce=/^https:\/\/login\.microsoftonline\.com\/([^/]*)\/oauth2\/v2\.0\/token$/
+,q={gmail:{values:{imap:`imaps://imap.gmail.com`,smtp:`smtp://smtp.gmail.com:587?tls=required`,authentication_server:`mx.google.com`},asks:[`from`,`password`]},microsoft:{values:{imap:`imaps://outlook.office365.com`,smtp:`smtp://smtp.office365.com:587?tls=required`,microsoft_authentication:!0,connections:1},asks:[`from`,`oauth_client_id`,`oauth_client_secret`]},other:{values:{},asks:[`imap`,`smtp`,`from`,`username`,`password`,`authentication_server`]}}
+;function J({label:e,help:t,children:n}){let r=i()
+,a={id:r,"aria-describedby":`${r}-notes`}
+;return v(`div`,{class:`admin-field`,children:[v(`div`,{class:`name`,children:v(`label`,{for:r,children:e})}),v(`div`,{children:[v(`div`,{class:`control`,children:n(a)}),v(`div`,{id:`${r}-notes`,class:`admin-notes`,children:v(`p`,{class:`soft`,children:t})})]})]})}
+function le({stored:e,values:t,keys:n}){let r=U()
+,i=D.find(e=>(e=>Object.keys(e).every(n=>[`smtp`,`connections`].includes(n)||e[n]===t[n]))(q[e].values))??`other`
+,a=(n=`other`)=>{let a=[...Object.keys(q[i].values),...G,`oauth_refresh_token`,`password`,`authentication_server`,`microsoft_authentication`]
+;r.put(e,{...a.reduce((e,t)=>N(e,t,void 0),t),...q[n].values})
 }
-,{asks:s}=J[a]
-,U=e.base?[]:[...J.other.asks,`microsoft_authentication`]
-,D=r.filter(n=>!s.includes(n)&&(!U.includes(n)||(n=>S(i,e).errors.some(e=>e.key===n)||n in t&&!(n in J[a].values))(n)))
-;return n(d,{children:[n(`div`,{class:`admin-fields`,children:[n(O,{label:T(`mailbox.provider`),help:T(`mailbox.${a}.help`),children:e=>n(`select`,{...e,class:`field`,value:a,onChange:({currentTarget:e})=>o(G[e.selectedIndex]),children:G.map(e=>n(`option`,{value:e,children:T(`mailbox.${e}`)},e))})}),a===`microsoft`&&n(O,{label:T(`mailbox.tenant`),help:T(`mailbox.tenant.help`),children:r=>n(`input`,{...r,class:`field`,autocomplete:`off`,value:se.exec(String(t.oauth_token_url))?.[1]??``,onInput:({currentTarget:n})=>(n=>i.put(e,E(t,`oauth_token_url`,n?`https://login.microsoftonline.com/${n}/oauth2/v2.0/token`:void 0)))(n.value.replace(/[^\w.-]/g,``))})})]}),n(w,{stored:e,only:s}),!e.base&&b(`mail`)===0&&n(le,{version:e.version,values:t}),e.base&&b(`mail`)>0&&n(ue,{base:e.base,password:t.password}),n(w,{stored:e,only:D})]})}
-function le({version:e,values:t}){let r=M()
-,i={section:`mail`,name:``,version:e}
-,a=t.oauth_refresh_token?void 0:q.reduce((e,n)=>E(e,n,t[n]),{})
-,o=h(a!==void 0&&rt(r.find(i)?.values,a))
-;A(()=>{o.value&&r.put(i,a)
-},[JSON.stringify(a)]);
-let s=e=>{o.value=e,r.put(i,e?a:void 0)
+,{asks:o}=q[i]
+,s=e.base?[]:[...q.other.asks,`microsoft_authentication`]
+,H=n.filter(n=>!o.includes(n)&&(!s.includes(n)||(n=>$(r,e).errors.some(e=>e.key===n)||n in t&&!(n in q[i].values))(n)))
+;return v(h,{children:[v(`div`,{class:`admin-fields`,children:[v(J,{label:I(`mailbox.provider`),help:I(`mailbox.${i}.help`),children:e=>v(`select`,{...e,class:`field`,value:i,onChange:({currentTarget:e})=>a(D[e.selectedIndex]),children:D.map(e=>v(`option`,{value:e,children:I(`mailbox.${e}`)},e))})}),i===`microsoft`&&v(J,{label:I(`mailbox.tenant`),help:I(`mailbox.tenant.help`),children:n=>v(`input`,{...n,class:`field`,autocomplete:`off`,value:ce.exec(String(t.oauth_token_url))?.[1]??``,onInput:({currentTarget:n})=>(n=>r.put(e,N(t,`oauth_token_url`,n?`https://login.microsoftonline.com/${n}/oauth2/v2.0/token`:void 0)))(n.value.replace(/[^\w.-]/g,``))})})]}),v(w,{stored:e,only:o}),!e.base&&M(`mail`)===0&&v(ue,{version:e.version,values:t}),e.base&&M(`mail`)>0&&v(de,{base:e.base,password:t.password}),v(w,{stored:e,only:H})]})}
+function ue({version:e,values:t}){let n=U()
+,r={section:`mail`,name:``,version:e}
+,i=t.oauth_refresh_token?void 0:K.reduce((e,n)=>N(e,n,t[n]),{})
+,a=R(i!==void 0&&rt(n.find(r)?.values,i))
+;d(()=>{a.value&&n.put(r,i)
+},[JSON.stringify(i)]);
+let o=e=>{a.value=e,n.put(r,e?i:void 0)
 }
-;return a?n(`div`,{class:`admin-fields`,children:n(O,{label:T(`mailbox.share`),help:T(`mailbox.share.help`),children:e=>n(`input`,{...e,type:`checkbox`,class:`toggle`,checked:o.value,onChange:({currentTarget:e})=>s(e.checked)})})}):null}
-function ue({base:e,password:t}){let r=M()
-,i=m(()=>N({section:`mail`,name:``}),`mail`).data.value
-,a=!!(i?.base?.password&&[`from`,`username`].every(t=>i.base?.[t]===e[t]))&&!!t&&t!==e.password
-,o=h(!0)
-,s=g(!1)
-;return A(()=>{let e=a&&o.value
-;i&&(e||s.current)&&r.put(i,E(r.find(i)?.values??i.base,`password`,e?t:i.base?.password)),s.current=e
-},[a,o.value,t]),a?n(`div`,{class:`admin-fields`,children:n(O,{label:T(`mailbox.samePassword`),help:T(`mailbox.samePassword.help`),children:e=>n(`input`,{...e,type:`checkbox`,class:`toggle`,checked:o.value,onChange:()=>o.value=!o.value})})}):null}
-var de=[`api_url`,`media_hosts`,`paid`,`upstream`,`share`,`template`]
-;function et({stored:e,values:t,provider:r}){let i=M().find({section:`messaging`,name:``})
-,a=M().find({section:`service`,name:String(t.service)})
-,o=e=>e!==`kind`&&(r!==`email`||e in t||!de.includes(e))
-,s=W(ne(`channel`),t).map(({name:e})=>e)
-;return n(d,{children:[r&&n(F,{title:`${oe(r)}: ${T(`guide`)}`,reveal:!e.base,children:n(`ol`,{class:`channel-guide`,children:T(`${r}.guide`).split(`
-`).map(e=>n(`li`,{children:e},e))})}),i&&!i.base&&n(w,{stored:i,only:[`public_url`]}),r===`email`&&!L.value?n(ce,{stored:e,values:t,keys:s.filter(o)}):n(w,{stored:e,only:L.value?void 0:s.filter(o)}),a&&!a.base&&n(d,{children:[n(`h2`,{children:T(`service.new`,{name:P(a)})}),n(`p`,{class:`soft`,children:T(`service.about`)}),n(w,{stored:a,only:[`queue`,`hours`,`flow`]})]})]})}
-var tt={whatsapp:`meta`,messenger:`meta`,instagram:`meta`,telegram:`telegram`}
-,X=(e,t=!1)=>a(`POST /v1/admin/channels/{name}/check`,{path:{name:e},body:{register:t},timeoutMs:ie})
-;function p({state:e,children:t}){let r={passed:i,failed:nn,pending:o}[e]
-;return n(`div`,{class:`channel-check is-${e}`,children:[n(r,{}),n(`div`,{children:[n(`span`,{class:`unseen`,children:[T(e),` `]}),t]})]})}
-function nt({name:e,provider:t,onEdit:r}){let{data:i,problem:a}=m(()=>X(e),`${e} ${_.value}`)
-,{busy:o,error:s,run:D}=f(j)
-,[u,d]=[i.value,t&&tt[t]]
-,k=o.value||!u&&!a.value
-,h=t=>({"aria-disabled":k,onClick:()=>k||D(async()=>i.value=await X(e,t))})
-;return n(`div`,{class:`channel-columns`,children:[n(`div`,{children:[n(`h2`,{children:T(`check`)}),n(`div`,{class:`admin-rows`,role:`status`,children:[u?.findings.map(({text:e,fix:t})=>n(p,{state:t?`failed`:`passed`,children:[n(B,{text:e}),t&&n(`p`,{class:`soft`,children:n(B,{text:t})})]},e)),k&&n(p,{state:`pending`,children:T(`checking`)})]}),n(v,{text:s.value||(!u&&a.value?j(a.value.details):``)}),n(`div`,{class:`row wrap`,children:[n(U,{...h(!1),children:T(`check.again`)}),u?.usable===!1&&n(U,{onClick:r,children:T(`check.edit`)})]})]}),u?.webhook&&n(`div`,{children:[n(`h2`,{children:T(`webhook`)}),d&&n(`div`,{class:`admin-rows`,children:[n(U,{...h(!0),children:T(`register`)}),n(`p`,{class:`soft`,children:T(`register.${d}`)})]}),d!==`telegram`&&n(ae,{...u.webhook})]})]})}
-function ae({url:e,verify_token:t,fields:r,instructions:i}){let a=[[T(`webhook.url`),e],[T(`webhook.token`),t],[T(`webhook.fields`),r.join(`, `)]]
-;return n(d,{children:[n(`p`,{children:n(B,{text:i})}),a.map(([e,t])=>t&&n(`div`,{class:`labelled`,children:[n(`span`,{class:`soft`,children:e}),n(R,{text:t,label:e})]},e))]})}
-var it=e(()=>D(()=>import(`./service-ServicePage.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19]),import.meta.url))
-,at=[`queue`,`hours`,`greeting`,`reply_target`,`answer_bot`,`flow`]
-;function Q({channel:e,name:t}){let r={section:`service`,name:t}
-,i=M().find(r)
-,a=V(`channel`)?.(`channel`).filter(n=>n.name!==e&&n.values.service===t)??[]
-;return n(H,{resource:z(r),children:e=>n(d,{children:[n(`p`,{class:`soft`,children:[T(`service.belongs`,{name:P(i??e)}),` `,a.length>0&&T(`service.shared`,{channels:a.map(({title:e})=>e).join(`, `)}),` `,n(ee,{to:r,children:T(`service.open`)})]}),n(it,{stored:e,values:i?.values??e.base??{},only:at})]})})}
-var $=30
-;function ot(e){let t=m(()=>X(e.stored.name),e.stored.name)
-,r=h(``)
-;return n(H,{resource:t,children:({usable:t,findings:i,templates:a})=>{if(!t)return n(x,{kind:`error`,children:n(B,{text:i[0]?.text??``})});let o=a.filter(({name:e,text:t})=>k(`${e} ${y(e)} ${t}`).includes(k(r.value)))
-;return n(d,{children:[n(`p`,{children:T(a.length>0?`templates.help`:`templates.none`)}),a.length>$&&n(`div`,{class:`row wrap admin-search`,children:[n(c,{label:T(`templates.search`),onSearch:e=>r.value=e}),n(`span`,{class:`soft`,role:`status`,children:T(`templates.shown`,{shown:Math.min($,o.length),count:a.length})})]}),o.slice(0,$).map(t=>n(st,{...e,template:t},t.key))]})}})}
-function st({stored:e,values:t,template:i}){let a=M()
-,{name:o,language:s,text:U,parameters:D,header:u}=i
-,d=e=>Object.entries(Y(e?.template)).find(([e,t])=>(Z(t,`name`)??e)===o&&(Z(t,`language`)??`en`)===s)
-,[f,k]=[d(t),d(e.base)]
-,m=(n,r)=>{let i=E(t.template,n,r)
-;a.put(e,E(t,`template`,te(i)?void 0:i))
+;return i?v(`div`,{class:`admin-fields`,children:v(J,{label:I(`mailbox.share`),help:I(`mailbox.share.help`),children:e=>v(`input`,{...e,type:`checkbox`,class:`toggle`,checked:a.value,onChange:({currentTarget:e})=>o(e.checked)})})}):null}
+function de({base:e,password:t}){let n=U()
+,r=H(()=>te({section:`mail`,name:``}),`mail`).data.value
+,i=!!(r?.base?.password&&[`from`,`username`].every(t=>r.base?.[t]===e[t]))&&!!t&&t!==e.password
+,a=R(!0)
+,s=o(!1)
+;return d(()=>{let e=i&&a.value
+;r&&(e||s.current)&&n.put(r,N(n.find(r)?.values??r.base,`password`,e?t:r.base?.password)),s.current=e
+},[i,a.value,t]),i?v(`div`,{class:`admin-fields`,children:v(J,{label:I(`mailbox.samePassword`),help:I(`mailbox.samePassword.help`),children:e=>v(`input`,{...e,type:`checkbox`,class:`toggle`,checked:a.value,onChange:()=>a.value=!a.value})})}):null}
+var et=[`api_url`,`media_hosts`,`paid`,`upstream`,`share`,`template`]
+;function tt({stored:e,values:t,provider:n}){let r=U().find({section:`messaging`,name:``})
+,i=e=>e!==`kind`&&(n!==`email`||e in t||!et.includes(e))
+,a=W(S(`channel`),t).map(({name:e})=>e)
+;return v(h,{children:[n&&v(P,{title:`${se(n)}: ${I(`guide`)}`,reveal:!e.base,children:v(`ol`,{class:`channel-guide`,children:I(`${n}.guide`).split(`
+`).map(e=>v(`li`,{children:e},e))})}),r&&!r.base&&v(w,{stored:r,only:[`public_url`]}),n===`email`&&!L.value?v(le,{stored:e,values:t,keys:a.filter(i)}):v(w,{stored:e,only:L.value?void 0:a.filter(i)})]})}
+var nt={whatsapp:`meta`,messenger:`meta`,instagram:`meta`,telegram:`telegram`}
+,O=(e,t=!1)=>a(`POST /v1/admin/channels/{name}/check`,{path:{name:e},body:{register:t},timeoutMs:ie})
+;function X({state:e,children:t}){let r={passed:n,failed:f,pending:m}[e]
+;return v(`div`,{class:`channel-check is-${e}`,children:[v(r,{}),v(`div`,{children:[v(`span`,{class:`unseen`,children:[I(e),` `]}),t]})]})}
+function oe({name:e,provider:t,onEdit:n}){let{data:r,problem:i}=H(()=>O(e),`${e} ${_.value}`)
+,{busy:a,error:o,run:s}=p(j)
+,[b,d]=[r.value,t&&nt[t]]
+,f=a.value||!b&&!i.value
+,m=t=>({"aria-disabled":f,onClick:()=>f||s(async()=>r.value=await O(e,t))})
+;return v(`div`,{class:`channel-columns`,children:[v(`div`,{children:[v(`h2`,{children:I(`check`)}),v(`div`,{class:`admin-rows`,role:`status`,children:[b?.findings.map(({text:e,fix:t})=>v(X,{state:t?`failed`:`passed`,children:[v(z,{text:e}),t&&v(`p`,{class:`soft`,children:v(z,{text:t})})]},e)),f&&v(X,{state:`pending`,children:I(`checking`)})]}),v(u,{text:o.value||(!b&&i.value?j(i.value.details):``)}),v(`div`,{class:`row wrap`,children:[v(g,{...m(!1),children:I(`check.again`)}),b?.usable===!1&&v(g,{onClick:n,children:I(`check.edit`)})]})]}),b?.webhook&&v(`div`,{children:[v(`h2`,{children:I(`webhook`)}),d&&v(`div`,{class:`admin-rows`,children:[v(g,{...m(!0),children:I(`register`)}),v(`p`,{class:`soft`,children:I(`register.${d}`)})]}),d!==`telegram`&&v(it,{...b.webhook})]})]})}
+function it({url:e,verify_token:t,fields:n,instructions:r}){let i=[[I(`webhook.url`),e],[I(`webhook.token`),t],[I(`webhook.fields`),n.join(`, `)]]
+;return v(h,{children:[v(`p`,{children:v(z,{text:r})}),i.map(([e,t])=>t&&v(`div`,{class:`labelled`,children:[v(`span`,{class:`soft`,children:e}),v(T,{text:t,label:e})]},e))]})}
+var at=e(()=>r(()=>import(`./service-ServicePage.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21]),import.meta.url))
+,ot=[`queue`,`hours`,`greeting`,`reply_target`,`answer_bot`,`flow`]
+;function k({channel:e,name:t}){let n={section:`service`,name:t}
+,r=U().find(n)
+,i=B(`channel`)?.(`channel`).filter(n=>n.name!==e&&n.values.service===t)??[]
+;return v(V,{resource:C(n),children:e=>v(h,{children:[v(`p`,{class:`soft`,children:[I(`service.belongs`,{name:ae(r??e)}),` `,i.length>0&&I(`service.shared`,{channels:i.map(({title:e})=>e).join(`, `)}),` `,v(ee,{to:n,children:I(`service.open`)})]}),v(at,{stored:e,values:r?.values??e.base??{},only:ot})]})})}
+var Q=30
+;function st(e){let t=H(()=>O(e.stored.name),e.stored.name)
+,n=R(``)
+;return v(V,{resource:t,children:({usable:t,findings:r,templates:i})=>{if(!t)return v(x,{kind:`error`,children:v(z,{text:r[0]?.text??``})});let a=i.filter(({name:e,text:t})=>E(`${e} ${s(e)} ${t}`).includes(E(n.value)))
+;return v(h,{children:[v(`p`,{children:I(i.length>0?`templates.help`:`templates.none`)}),i.length>Q&&v(`div`,{class:`row wrap admin-search`,children:[v(c,{label:I(`templates.search`),onSearch:e=>n.value=e}),v(`span`,{class:`soft`,role:`status`,children:I(`templates.shown`,{shown:Math.min(Q,a.length),count:i.length})})]}),a.slice(0,Q).map(t=>v(re,{...e,template:t},t.key))]})}})}
+function re({stored:e,values:t,template:n}){let r=U()
+,{name:i,language:a,text:o,parameters:H,header:b}=n
+,u=e=>Object.entries(Y(e?.template)).find(([e,t])=>(Z(t,`name`)??e)===i&&(Z(t,`language`)??`en`)===a)
+,[d,f]=[u(t),u(e.base)]
+,p=(n,i)=>{let a=N(t.template,n,i)
+;r.put(e,N(t,`template`,ne(a)?void 0:a))
 }
-,h=()=>{let e=k?.[0]??i.key
-;for(let n=2
-;Z(t.template,e);n+=1)e=`${i.key}-${n}`;
-m(e,k?.[1]??{name:o,language:s,text:U,...D.length>0&&{parameters:D},...u&&{header:u}})
+,m=()=>{let e=f?.[0]??n.key
+;for(let r=2
+;Z(t.template,e);r+=1)e=`${n.key}-${r}`;
+p(e,f?.[1]??{name:i,language:a,text:o,...H.length>0&&{parameters:H},...b&&{header:b}})
 }
-;return n(`div`,{class:`channel-template`,children:[n(l,{checked:f!==void 0,onToggle:()=>f?m(f[0],void 0):h(),children:[n(`b`,{children:y(o)}),` (`,s.replace(`_`,`-`),`)`]}),n(`p`,{class:`soft`,dir:`auto`,children:U.replace(/\{\{(\d+)\}\}/g,(e,t)=>T(`templates.value`,{number:t}))}),f&&u&&n(r,{label:T(`templates.header`),type:`url`,value:String(Z(f[1],`header_url`)??``),onInput:({currentTarget:e})=>m(f[0],E(f[1],`header_url`,e.value||void 0))})]})}
-var re=1e3
-,lt=600
-;function ut(e){let t=h(0)
-;return n(d,{children:[n(dt,{...e},t.value),n(U,{onClick:()=>t.value+=1,children:T(`test.again`)})]})}
-function dt({name:e,isEmail:t}){let r=g({})
-,i=h(0)
-,o=m(async()=>{let t=await a(`POST /v1/admin/channels/{name}/test`,{path:{name:e},body:r.current})
-;return r.current={phrase:t.phrase,since:t.since},i.value+=1,t},e)
-,s=i.value>lt
-,U=!!o.data.value?.problem&&!o.problem.value&&!s
-;return A(()=>U?ct(o,re):void 0,[U]),n(H,{resource:o,children:e=>n(d,{children:[n(`h2`,{children:T(t?`test.email`:`test.send`)}),n(`div`,{class:`channel-phrase`,children:n(R,{text:e.phrase,label:T(`step.test`)})}),n(`p`,{class:`soft`,children:T(`test.help`)}),n(en,{isEmail:t,...e,failed:e.failed||s})]})})}
-function en({session:e,sent:t,delivered:r,failed:i,problem:a,isEmail:o}){let s=n(`p`,{class:`soft`,children:[n(B,{text:a?.fix??``}),` `,o&&!e&&T(`test.emailHint`)]})
-;return n(d,{children:[n(`div`,{class:`admin-rows`,role:`status`,children:[e&&n(p,{state:`passed`,children:T(`test.received`)}),t&&n(p,{state:`passed`,children:T(`test.sent`)}),r&&n(p,{state:`passed`,children:T(`test.delivered`)}),a&&!i&&n(p,{state:`pending`,children:T(t?`test.delivering`:e?`test.sending`:`test.waiting`)}),a&&i&&n(p,{state:`failed`,children:[n(B,{text:a.text}),s]}),!a&&n(x,{children:[n(`b`,{children:T(`test.passed`)}),` `,!r&&T(`test.noReceipts`)]})]}),a&&!i&&n(`details`,{children:[n(`summary`,{children:T(`test.stuck`)}),s]})]})}
-var tn=[`account`,`connect`,`templates`,`test`,`service`]
-;function t({stored:e,values:t,status:r}){let i=M().find(e)!==void 0
-,a=g(null)
-,[o,D]=[I(t.kind),!e.base]
-,u=tn.filter(e=>e!==`templates`||o===`whatsapp`)
-,f=!D&&u.find(e=>e===C.value.step)||`account`
-,k=u[u.indexOf(f)+1]
-;A(()=>{D&&s({step:`connect`})
-},[D,C.value.step]);
-let m=e=>{s({step:e},{step:!0}),a.current?.focus()
+;return v(`div`,{class:`channel-template`,children:[v(l,{checked:d!==void 0,onToggle:()=>d?p(d[0],void 0):m(),children:[v(`b`,{children:s(i)}),` (`,a.replace(`_`,`-`),`)`]}),v(`p`,{class:`soft`,dir:`auto`,children:o.replace(/\{\{(\d+)\}\}/g,(e,t)=>I(`templates.value`,{number:t}))}),d&&b&&v(A,{label:I(`templates.header`),type:`url`,value:String(Z(d[1],`header_url`)??``),onInput:({currentTarget:e})=>p(d[0],N(d[1],`header_url`,e.value||void 0))})]})}
+var lt=1e3
+,ut=600
+;function dt(e){let t=R(0)
+;return v(h,{children:[v(en,{...e},t.value),v(g,{onClick:()=>t.value+=1,children:I(`test.again`)})]})}
+function en({name:e,isEmail:t}){let n=o({})
+,r=R(0)
+,i=H(async()=>{let t=await a(`POST /v1/admin/channels/{name}/test`,{path:{name:e},body:n.current})
+;return n.current={phrase:t.phrase,since:t.since},r.value+=1,t},e)
+,s=r.value>ut
+,b=!!i.data.value?.problem&&!i.problem.value&&!s
+;return d(()=>b?ct(i,lt):void 0,[b]),v(V,{resource:i,children:e=>v(h,{children:[v(`h2`,{children:I(t?`test.email`:`test.send`)}),v(`div`,{class:`channel-phrase`,children:v(T,{text:e.phrase,label:I(`step.test`)})}),v(`p`,{class:`soft`,children:I(`test.help`)}),v(tn,{isEmail:t,...e,failed:e.failed||s})]})})}
+function tn({session:e,sent:t,delivered:n,failed:r,problem:i,isEmail:a}){let o=v(`p`,{class:`soft`,children:[v(z,{text:i?.fix??``}),` `,a&&!e&&I(`test.emailHint`)]})
+;return v(h,{children:[v(`div`,{class:`admin-rows`,role:`status`,children:[e&&v(X,{state:`passed`,children:I(`test.received`)}),t&&v(X,{state:`passed`,children:I(`test.sent`)}),n&&v(X,{state:`passed`,children:I(`test.delivered`)}),i&&!r&&v(X,{state:`pending`,children:I(t?`test.delivering`:e?`test.sending`:`test.waiting`)}),i&&r&&v(X,{state:`failed`,children:[v(z,{text:i.text}),o]}),!i&&v(x,{children:[v(`b`,{children:I(`test.passed`)}),` `,!n&&I(`test.noReceipts`)]})]}),i&&!r&&v(`details`,{children:[v(`summary`,{children:I(`test.stuck`)}),o]})]})}
+var nn=[`account`,`connect`,`templates`,`test`,`service`]
+;function t({stored:e,values:t,status:n}){let r=U().find(e)!==void 0
+,i=o(null)
+,[a,s]=[F(t.kind),!e.base]
+,H=nn.filter(e=>e!==`templates`||a===`whatsapp`)
+,u=!s&&H.find(e=>e===b.value.step)||`account`
+,f=H[H.indexOf(u)+1]
+;d(()=>{s&&y({step:`connect`})
+},[s,b.value.step]);
+let p=e=>{y({step:e},{step:!0}),i.current?.focus()
 }
-;return n(d,{children:[n(`ol`,{class:`channel-steps`,"aria-label":T(`steps`),children:u.map((e,t)=>n(`li`,{children:n(`button`,{type:`button`,"aria-current":e===f&&`step`,disabled:D&&t>0,onClick:()=>m(e),children:[n(`span`,{"aria-hidden":`true`,children:t+1}),T(`step.${e}`)]})},e))}),n(`section`,{class:`channel-step`,"aria-label":T(`step.${f}`),tabIndex:-1,ref:a,children:[f===`account`&&r,f===`account`&&n(et,{stored:e,values:t,provider:o}),i&&(f===`connect`||f===`test`)&&n(x,{children:T(`unapplied`)}),f===`connect`&&n(nt,{name:e.name,provider:o,onEdit:()=>m(`account`)}),f===`templates`&&n(ot,{stored:e,values:t}),f===`test`&&n(ut,{name:e.name,isEmail:o===`email`}),f===`service`&&n(Q,{channel:e.name,name:String(t.service)}),D?n(`p`,{class:`soft`,children:T(`applyFirst`)}):k&&n(U,{primary:!i,onClick:()=>m(k),children:T(`next`,{step:T(`step.${k}`)})})]})]})}
+;return v(h,{children:[v(`ol`,{class:`channel-steps`,"aria-label":I(`steps`),children:H.map((e,t)=>v(`li`,{children:v(`button`,{type:`button`,"aria-current":e===u&&`step`,disabled:s&&t>0,onClick:()=>p(e),children:[v(`span`,{"aria-hidden":`true`,children:t+1}),I(`step.${e}`)]})},e))}),v(`section`,{class:`channel-step`,"aria-label":I(`step.${u}`),tabIndex:-1,ref:i,children:[u===`account`&&n,u===`account`&&v(tt,{stored:e,values:t,provider:a}),r&&(u===`connect`||u===`test`)&&v(x,{children:I(`unapplied`)}),u===`connect`&&v(oe,{name:e.name,provider:a,onEdit:()=>p(`account`)}),u===`templates`&&v(st,{stored:e,values:t}),u===`test`&&v(dt,{name:e.name,isEmail:a===`email`}),u===`service`&&v(k,{channel:e.name,name:String(t.service)}),s?v(`p`,{class:`soft`,children:I(`applyFirst`)}):f&&v(g,{primary:!r,onClick:()=>p(f),children:I(`next`,{step:I(`step.${f}`)})})]})]})}
 export{t as default};

@@ -1,32 +1,30 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./actions-ActionLine.js`,`./shared.js`,`./shared.css`,`./talk.js`,`./macros.js`,`./talk.css`,`./RunDetails.js`,`./runs.js`,`./Values.js`,`./Values.css`,`./cards-Card.js`,`./Card.css`]))=>i.map(i=>d[i])
-;import{$n as l,$r as e,At as u,Bt as f,Cn as i,Dr as a,En as o,Et as s,F as c,Ft as t,Hr as n,Ir as d,It as r,Jn as p,Jt as m,K,M,Mn as _,Mr as ee,Mt as v,Nn as te,Nr as ne,Pr as re,Pt as ie,Qn as ae,Rr as oe,Rt as y,Tt as b,Ur as x,Vn as se,Vr as S,Z as ce,Zr as C,ai,at,br as de,ci as w,ei,ft as tt,hn as g,ii,jn as E,jr as rt,ln,lt,mr as ot,ni as D,nr,on,pt as O,q as ue,qr as k,qt as an,ri,si as A,sn,ti,tn,ui,ut,vr as ct,vt as en,wn as cn,wr as it,yr as un,yt as j,zt as dn}from"./shared.js";import{E as er,N as tr,P as st,R as rr,T,_ as ir,a as ar,d as or,f as sr,g as cr,h as lr,j as ur,k as dr,m as et,p as nn,r as ni,s as dt,u as nt}from"./talk.js";var le=new Map([[`whatsapp`,on],[`twilio`,g],[`smpp`,g],[`sms`,g],[`email`,tn],[`telegram`,sn],[`instagram`,ie]])
-,oi=e=>le.get(e)??v
-;function si({channel:e,...t}){let n=e?oi(E(e)?.kind??e):cn
-;return o(n,{...t})}
-function ci({channel:e,bare:t}){if(!e)return null;let n=_(e)
-;return o(`span`,{class:`channel-badge`,title:n,children:[!t&&o(si,{channel:e,size:`small`}),o(`span`,{class:`cut`,dir:`auto`,children:n})]})}
-var N=`customer.subject`
+;import{$t as e,Br as o,Bt as l,Ct as p,D as i,Dr as a,Dt as t,En as s,Er as c,Fr as n,Gn as u,Ir as d,Jr as f,Jt as r,Kn as m,Kr as h,Mt as g,Nt as _,Ot as v,Pn as ee,Pr as y,Qr as te,R as ne,Tn as re,Tr as ie,Tt as ae,U as oe,Vn as b,Vt as se,Wr as x,Xr as S,Yn as ce,Yr as le,Z as ue,Zr as de,_n as et,_r as C,at as w,br as on,cn as T,dr,dt,ei as E,en,fr as at,ft as D,gn as ot,it,jr as ct,jt as O,kr as lt,kt as ut,nn,nt,pr as tn,qr as rt,ri,sr,ti as k,tt,vt as N,wn as j,wr as sn,yn as M,yt as cn,z as ln}from"./shared.js";import{A,I as un,P as dn,R as er,S as tr,U as nr,_ as rr,b as ir,c as ar,g as or,i as an,j as cr,m as lr,o as ur,p as st,v as ei,x as ti,y as ni,z as rn}from"./talk.js";var ii=new Map([[`whatsapp`,e],[`twilio`,T],[`smpp`,T],[`sms`,T],[`email`,r],[`telegram`,en],[`instagram`,t]])
+,ai=e=>ii.get(e)??ae
+;function oi({channel:e,...t}){let n=e?ai(j(e)?.kind??e):et
+;return M(n,{...t})}
+function si({channel:e,bare:t}){if(!e)return null;let n=re(e)
+;return M(`span`,{class:`channel-badge`,title:n,children:[!t&&M(oi,{channel:e,size:`small`}),M(`span`,{class:`cut`,dir:`auto`,children:n})]})}
+var ci=`customer.subject`
 ,P=`system.cc`
 ,li=`staff.email_cc`
-,rn=`system.asked_by`
+,ui=`system.asked_by`
 ,F=`system.written_to`
 ,di=`system.spam_suspected`
 ,I=(e=``)=>e.split(/[\s,;<>"]+/).filter(t=>e.includes(`<`)?t.includes(`@`):t)
 ,ea=e=>/^[^@<>()[\]:"*\\]+@[\p{L}\p{N}-]+(\.[\p{L}\p{N}-]+)+$/u.test(e)
 ,ta=e=>e.startsWith(`unverified:`)
 ,na=e=>e.replace(/^(unverified:)?(service=.*:)?/,``)
-,L={"status.sending":`Sending`,"status.retrying":`Not sent yet, retrying`,"status.sent":`Sent`,"status.delivered":`Delivered`,"status.read":`Read`,"status.skipped":`Not sent`,"status.failed":`Failed`,"status.duplicated":`Possibly sent twice`,"status.fallback":`Simplified for this channel`,"status.final":`This channel does not report delivery or reading, so Sent is the final status.`,"status.code":`Provider code: {code}`,"status.resend":`Resend`,"status.cancel":`Cancel sending`,"reason.unavailable":`The provider is unavailable.`,"reason.rate_limited":`The provider's rate limit was reached.`,"reason.credentials":`The provider rejected our account. Tell an administrator.`,"reason.timeout":`The provider did not confirm the message, but it may have arrived.`,"reason.reply_window_closed":`The reply window was closed.`,"reason.quota_exceeded":`No messages were left until the customer writes again.`,"reason.opted_out":`The customer has opted out.`,"reason.unreachable":`The customer cannot be reached at this address.`,"reason.unsupported":`The channel cannot carry this content.`,"reason.template":`The provider rejected the template or its values.`,"reason.rejected":`The provider rejected the message.`,"reason.expired":`It could not be sent in time.`,"reason.unconfigured":`The channel is no longer configured.`,"reason.automatic_limit":`Automatic messages to this address are paused to prevent a loop.`,"reason.cancelled":`It was canceled or no longer needed.`,"message.edited":`Edited`,"message.unsent":`The customer unsent this message`,"message.retracted":`Retracted`,"message.retract":`Retract`,"message.retractSure":`Retract this message?`,"message.redact":`Redact`,"redact.title":`Redact a message`,"redact.titleField":`Redact a text`,"redact.wholeField":`Redact whole text`,"redact.data":`Redact customer data`,"redact.select":`Select the text to remove, or select nothing to remove all of it`,"redact.result":`Result`,"redact.selection":`Redact selection`,"redact.whole":`Redact whole message`,"redact.versions":`The message was edited. Its earlier versions are redacted completely.`,"redact.warning":`This cannot be undone. Copies that were already sent to other systems stay there.`,"message.reply":`Reply with a quote`,"message.reaction":`Reaction:`,"message.template":`Template: {name}`,"message.fromApp":`Sent from the {app} app`,"message.fromOtherApp":`Sent from another app`,"quote.label":`In reply to`,"quote.missing":`An earlier message`,"quote.drop":`Remove the quote`,"file.unnamed":`File`,"file.pending":`Receiving the file`,"file.failed.unavailable":`The file could not be downloaded. Ask the customer to send it again.`,"file.failed.too_large":`The file is too large and was not stored.`,"file.failed.type":`Files of this type are not accepted.`,"file.failed.infected":`The virus scanner rejected the file.`,"file.failed.not_allowed":`This conversation accepts no more files.`,"file.unplayable":`This browser cannot play the recording. Download it to listen.`,"event.optedOut":`The customer opted out of messages on this channel`,"event.optedIn":`The customer accepts messages again`,"event.entry":`The customer came from: {entry}`,"event.emailed":`Unread messages were emailed to the customer`,"event.emailDelayed":`The email to the customer is delayed and will be retried`,"event.emailBounced":`The mail server rejected the customer's email address`,"event.emailFailed":`Unread messages could not be emailed to the customer`,"window.days":`{count} days left to reply`,"window.hours":`{count} h left to reply`,"window.minutes":`{count} min left to reply`,"window.quota":`{left} of {limit} messages left`,"closed.window":`The reply window is closed.`,"closed.quota":`No messages are left.`,"closed.optedOut":`The customer has opted out. Nothing can be sent on this channel until they opt in again.`,"closed.useTemplate":`Until the customer writes, you can only send a template. Your draft is kept.`,"closed.wait":`You can reply when the customer writes again. Your draft is kept.`,"sms.segments":{one:`{count} SMS segment`,other:`{count} SMS segments`},"sms.ucs2":`{character} forces UCS-2, which has shorter segments`,"fallback.menu":`This channel shows the choices as a numbered menu:`,"fallback.cards":`This channel sends the cards one by one:`,"fallback.link":`This channel shows the link as text:`,"fallback.form":`This channel has no forms, and sends only the text:`,"fallback.markup":`WhatsApp receives the formatting in its own notation:`,"fallback.plain":`This channel has no formatting, and sends:`,"fallback.file":`This channel sends the file as a link.`,"template.open":`Template`,"template.choose":`Choose a template`,"template.title":`Send a template`,"template.value":`Value {number}`,"template.preview":`Preview`,"template.send":`Send template`,"new.title":`New message`,"new.channel":`Channel`,"new.phone":`Phone number`,"email.to":`To: {address}`,"email.subject":`Subject: {subject}`,"email.cc":`Cc recipients will not get your reply: {addresses}`,"email.unverified":`Unverified sender: someone else may have used this address.`,"email.forwardUndone":`Your draft is back under Forward by email.`,"email.undone":`Your email is back in the reply.`,unconfirmed:`This message was not confirmed. Send it again unchanged, and it will go out only once.`,"email.tooMuch":`This email has more formatting than can be sent. Remove some of it.`,"email.hint":`Write an email. Alt+Enter sends it.`,"email.by":`By email`,"card.to":`To`,"card.cc":`Cc`,"card.bcc":`Bcc`,"card.internal":`Only staff can see this email.`,"card.masked":`A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.`,"card.redacted":`A part of this email was redacted after it was sent. The recipient has the original.`,"card.hidden":`A part of this email is masked or redacted. If it was redacted after sending, the recipient has the original.`,"card.automatic":`Automatic email`,"card.automaticSkipped":`Automatic email, not sent`,"card.frame":`Content of the email`,"card.text":`Show as text`,"card.formatted":`Show formatted`,"card.picture":`Picture`,"card.pictures":`Show pictures`,"card.picturesHint":`Loads pictures from the internet. The sender can then tell that you opened the email.`,"card.why.too_large":`Shown as text, because the formatted version is too large.`,"card.why.sensitive":`Shown as text, because it may contain sensitive data.`,"card.why.account":`Shown as text, because it may contain a sign-in link.`,"card.why.differs":`Shown as text, because the formatted version is incomplete.`,"card.why.redacted":`Shown as text, because this conversation was redacted.`,"card.why.unavailable":`Shown as text, because the formatted version is unavailable.`,"email.unfold":`Show quoted text`,"email.fold":`Hide quoted text`,"email.writtenTo":`Sent to {address}`,"email.addCc":`Add an address`,"email.add":`Add {address}`,"email.remove":`Remove {address}`,"email.badCc":`Cc and Bcc take up to ten addresses together, such as ann@example.com.`,"email.forward":`Forward by email`,"email.spam":`Possible spam`,"email.spamWhy":`The mail server marked the latest email as spam, so it got no automatic reply.`,"email.forwarded":`Forwarded by email`,"linked.merged_from":`Merged: {subject}`,"linked.forward_answered":`Forward, not visible to the customer: {subject}`,"linked.reopens":`Before reopening`,"linked.unreadable":`A linked conversation was erased, or you may not read it.`,"email.source":`Original conversation`,"email.copy":`Latest forward`,"redact.forwarded":`Messages were forwarded. The stored copies are redacted too, but not the sent emails.`,"new.to":`To`,"new.subject":`Subject`,"new.include":`Messages and files to include`,"new.openSubject":`This person already has an open conversation with this subject.`,"new.badAddress":`Enter one recipient's address, such as ann@example.com.`,"new.badSelection":`Select 1 to 100 messages or files.`,"new.address":`Address`,"new.name":`Customer's name`,"new.optional":`optional`,"new.kind":`Send`,"new.text":`Text`,"new.message":`Message`,"new.needsWindow":`This channel accepts text only if the customer has written recently.`,"new.send":`Send`,"new.open":`This customer already has an open conversation on this channel.`,"new.blocked":`This customer is blocked. Unblock them first.`,"block.open":`Block`,"block.title":`Block {name}?`,"block.channel":`This ends the conversation. New messages from this address are dropped until the block expires.`,"block.web":`This ends the conversation. New chats of this contact close at once until the block expires.`,"block.for":`Duration`,"block.days":{one:`{count} day`,other:`{count} days`},"block.until":`Blocked until {time}`,"block.lift":`Unblock`}
-,R=n(L,{de:()=>S(()=>import(`./channels-de.js`),[],import.meta.url)})
-;function ra({model:e,channel:t,data:n,children:r}){let i=t?.kind===`email`?t.address:``
-,[a,s]=[n[N],n[P]]
-,{value:c}=e.events
-,l=c[0]?.by_staff&&!c.some(e=>e.type===`message`&&e.email)
-,u=t?.forwarded_from??n[`system.continues`]
-;return o(`div`,{class:`channel-status email-header`,children:[i&&o(`span`,{class:`cut`,children:R(`email.to`,{address:x(na(i))})}),i&&a&&o(`span`,{class:`cut`,title:a,children:R(`email.subject`,{subject:(l&&t?.cc?``:`Re: `)+x(a)})}),u&&o(`a`,{href:ce({open:u}),children:R(`email.source`)}),n[`system.forwarded_to`]&&o(`a`,{href:ce({open:n[`system.forwarded_to`]}),children:R(`email.copy`)}),ta(i)&&o(`span`,{class:`caution`,children:R(`email.unverified`)}),r,s&&!t?.cc&&o(`span`,{class:`caution cut`,title:s,children:R(`email.cc`,{addresses:x(s)})})]})}
+,L={"status.sending":`Sending`,"status.retrying":`Not sent yet, retrying`,"status.sent":`Sent`,"status.delivered":`Delivered`,"status.read":`Read`,"status.skipped":`Not sent`,"status.failed":`Failed`,"status.duplicated":`Possibly sent twice`,"status.fallback":`Simplified for this channel`,"status.final":`This channel does not report delivery or reading, so Sent is the final status.`,"status.code":`Provider code: {code}`,"status.resend":`Resend`,"status.cancel":`Cancel sending`,"reason.unavailable":`The provider is unavailable.`,"reason.rate_limited":`The provider's rate limit was reached.`,"reason.credentials":`The provider rejected our account. Tell an administrator.`,"reason.timeout":`The provider did not confirm the message, but it may have arrived.`,"reason.reply_window_closed":`The reply window was closed.`,"reason.quota_exceeded":`No messages were left until the customer writes again.`,"reason.opted_out":`The customer has opted out.`,"reason.unreachable":`The customer cannot be reached at this address.`,"reason.unsupported":`The channel cannot carry this content.`,"reason.template":`The provider rejected the template or its values.`,"reason.rejected":`The provider rejected the message.`,"reason.expired":`It could not be sent in time.`,"reason.unconfigured":`The channel is no longer configured.`,"reason.automatic_limit":`Automatic messages to this address are paused to prevent a loop.`,"reason.cancelled":`It was canceled or no longer needed.`,"message.edited":`Edited`,"message.unsent":`The customer unsent this message`,"message.retracted":`Retracted`,"message.retract":`Retract`,"message.retractSure":`Retract this message?`,"message.redact":`Redact`,"redact.title":`Redact a message`,"redact.titleField":`Redact a text`,"redact.wholeField":`Redact whole text`,"redact.data":`Redact customer data`,"redact.select":`Select the text to remove, or select nothing to remove all of it`,"redact.result":`Result`,"redact.selection":`Redact selection`,"redact.whole":`Redact whole message`,"redact.versions":`The message was edited. Its earlier versions are redacted completely.`,"redact.warning":`This cannot be undone. Copies that were already sent to other systems stay there.`,"message.reply":`Reply with a quote`,"message.reaction":`Reaction:`,"message.template":`Template: {name}`,"message.fromApp":`Sent from the {app} app`,"message.fromOtherApp":`Sent from another app`,"quote.label":`In reply to`,"quote.missing":`An earlier message`,"quote.drop":`Remove the quote`,"file.unnamed":`File`,"file.pending":`Receiving the file`,"file.failed.unavailable":`The file could not be downloaded. Ask the customer to send it again.`,"file.failed.too_large":`The file is too large and was not stored.`,"file.failed.type":`Files of this type are not accepted.`,"file.failed.infected":`The virus scanner rejected the file.`,"file.failed.not_allowed":`This conversation accepts no more files.`,"file.unplayable":`This browser cannot play the recording. Download it to listen.`,"event.optedOut":`The customer opted out of messages on this channel`,"event.optedIn":`The customer accepts messages again`,"event.entry":`The customer came from: {entry}`,"event.emailed":`Unread messages were emailed to the customer`,"event.emailDelayed":`The email to the customer is delayed and will be retried`,"event.emailBounced":`The mail server rejected the customer's email address`,"event.emailFailed":`Unread messages could not be emailed to the customer`,"window.days":`{count} days left to reply`,"window.hours":`{count} h left to reply`,"window.minutes":`{count} min left to reply`,"window.quota":`{left} of {limit} messages left`,"closed.window":`The reply window is closed.`,"closed.quota":`No messages are left.`,"closed.optedOut":`The customer has opted out. Nothing can be sent on this channel until they opt in again.`,"closed.useTemplate":`Until the customer writes, you can only send a template. Your draft is kept.`,"closed.wait":`You can reply when the customer writes again. Your draft is kept.`,"sms.segments":{one:`{count} SMS segment`,other:`{count} SMS segments`},"sms.ucs2":`{character} forces UCS-2, which has shorter segments`,"fallback.menu":`This channel shows the choices as a numbered menu:`,"fallback.cards":`This channel sends the cards one by one:`,"fallback.link":`This channel shows the link as text:`,"fallback.form":`This channel has no forms, and sends only the text:`,"fallback.markup":`WhatsApp receives the formatting in its own notation:`,"fallback.plain":`This channel has no formatting, and sends:`,"fallback.file":`This channel sends the file as a link.`,"template.open":`Template`,"template.choose":`Choose a template`,"template.title":`Send a template`,"template.value":`Value {number}`,"template.preview":`Preview`,"template.send":`Send template`,"new.title":`New message`,"new.channel":`Channel`,"new.phone":`Phone number`,"email.to":`To: {address}`,"email.cc":`Cc recipients will not get your reply: {addresses}`,"email.unverified":`Unverified sender: someone else may have used this address.`,"email.forwardUndone":`Your draft is back under Forward by email.`,"email.undone":`Your email is back in the reply.`,unconfirmed:`This message was not confirmed. Send it again unchanged, and it will go out only once.`,"email.tooMuch":`This email has more formatting than can be sent. Remove some of it.`,"email.hint":`Write an email. Alt+Enter sends it.`,"email.by":`By email`,"card.to":`To`,"card.cc":`Cc`,"card.bcc":`Bcc`,"card.internal":`Only staff can see this email.`,"card.masked":`A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.`,"card.redacted":`A part of this email was redacted after it was sent. The recipient has the original.`,"card.hidden":`A part of this email is masked or redacted. If it was redacted after sending, the recipient has the original.`,"card.automatic":`Automatic email`,"card.automaticSkipped":`Automatic email, not sent`,"card.frame":`Content of the email`,"card.text":`Show as text`,"card.formatted":`Show formatted`,"card.picture":`Picture`,"card.pictures":`Show pictures`,"card.picturesHint":`Loads pictures from the internet. The sender can then tell that you opened the email.`,"card.why.too_large":`Shown as text, because the formatted version is too large.`,"card.why.sensitive":`Shown as text, because it may contain sensitive data.`,"card.why.account":`Shown as text, because it may contain a sign-in link.`,"card.why.differs":`Shown as text, because the formatted version is incomplete.`,"card.why.redacted":`Shown as text, because this conversation was redacted.`,"card.why.unavailable":`Shown as text, because the formatted version is unavailable.`,"email.unfold":`Show quoted text`,"email.fold":`Hide quoted text`,"email.writtenTo":`Sent to {address}`,"email.addCc":`Add an address`,"email.add":`Add {address}`,"email.remove":`Remove {address}`,"email.badCc":`Cc and Bcc take up to ten addresses together, such as ann@example.com.`,"email.forward":`Forward by email`,"email.spam":`Possible spam`,"email.spamWhy":`The mail server marked the latest email as spam, so it got no automatic reply.`,"email.forwarded":`Forwarded by email`,"linked.merged_from":`Merged: {subject}`,"linked.forward_answered":`Forward, not visible to the customer: {subject}`,"linked.reopens":`Before reopening`,"linked.unreadable":`A linked conversation was erased, or you may not read it.`,"email.source":`Original conversation`,"email.copy":`Latest forward`,"redact.forwarded":`Messages were forwarded. The stored copies are redacted too, but not the sent emails.`,"new.to":`To`,"new.subject":`Subject`,"new.include":`Messages and files to include`,"new.openSubject":`This person already has an open conversation with this subject.`,"new.badAddress":`Enter one recipient's address, such as ann@example.com.`,"new.badSelection":`Select 1 to 100 messages or files.`,"new.address":`Address`,"new.name":`Customer's name`,"new.optional":`optional`,"new.kind":`Send`,"new.text":`Text`,"new.message":`Message`,"new.needsWindow":`This channel accepts text only if the customer has written recently.`,"new.send":`Send`,"new.open":`This customer already has an open conversation on this channel.`,"new.blocked":`This customer is blocked. Unblock them first.`,"block.open":`Block`,"block.title":`Block {name}?`,"block.channel":`This ends the conversation. New messages from this address are dropped until the block expires.`,"block.web":`This ends the conversation. New chats of this contact close at once until the block expires.`,"block.for":`Duration`,"block.days":{one:`{count} day`,other:`{count} days`},"block.until":`Blocked until {time}`,"block.lift":`Unblock`}
+,R=n(L,{de:()=>y(()=>import(`./channels-de.js`),[],import.meta.url)})
+;function ra({channel:e,data:t,children:n}){let r=e?.kind===`email`?e.address:``
+,i=t[P]
+,a=e?.forwarded_from??t[`system.continues`]
+;return M(`div`,{class:`channel-status email-header`,children:[r&&M(`span`,{class:`cut`,children:R(`email.to`,{address:d(na(r))})}),a&&M(`a`,{href:oe({open:a}),children:R(`email.source`)}),t[`system.forwarded_to`]&&M(`a`,{href:oe({open:t[`system.forwarded_to`]}),children:R(`email.copy`)}),ta(r)&&M(`span`,{class:`caution`,children:R(`email.unverified`)}),n,i&&!e?.cc&&M(`span`,{class:`caution cut`,title:i,children:R(`email.cc`,{addresses:d(i)})})]})}
 var z=e=>e.filter(e=>e?.trim()).join(`
 `)
 ;function B(e,t,n){let r=t?.items[0]
-;if(!t||!r)return null;switch(t.type){case`quick_replies`:case`list`:case`time`:return ia(t,n)?null:{kind:`menu`,text:z([rr(e,t),oa(t.items)])};case`cards`:return aa(t,n)?null:{kind:`cards`,text:sa(rr(e,t),t)};case`link`:return n.link&&r.url?null:ca(e,r);case`media`:return r.file||la(r.url)&&n.files.length>0?null:ca(e,r);case`form`:return n.forms?null:{kind:`form`,text:e}}}
+;if(!t||!r)return null;switch(t.type){case`quick_replies`:case`list`:case`time`:return ia(t,n)?null:{kind:`menu`,text:z([nr(e,t),oa(t.items)])};case`cards`:return aa(t,n)?null:{kind:`cards`,text:sa(nr(e,t),t)};case`link`:return n.link&&r.url?null:ca(e,r);case`media`:return r.file||la(r.url)&&n.files.length>0?null:ca(e,r);case`form`:return n.forms?null:{kind:`form`,text:e}}}
 function ia({type:e,items:t,multiple:n},r){let i=e=>e!==null&&t.length>=e.min_items&&t.length<=e.max_items&&(e.multiple||!n)
 ;return i(r.quick_replies)||i(r.list)||e===`time`&&i(r.time)}
 function aa({items:e},{cards:t}){return!t||e.length<t.min_cards||e.length>t.max_cards?!1:e.every(({actions:e=[]})=>e.length<=t.max_actions)}
@@ -39,19 +37,19 @@ function sa(e,{items:t}){let n=1
 `)}
 function ca(e,{title:t,text:n,url:r}){return{kind:`link`,text:z([e,...[t,n,r].filter(t=>t&&!e.includes(t))])}}
 var la=(e=``)=>/^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e)
-;function V(e,t){return t===`open`||t===`email`?e:(st(),tr(e,t===`whatsapp`?`whatsapp`:`plain`))}
+;function V(e,t){return t===`open`||t===`email`?e:(rn(),er(e,t===`whatsapp`?`whatsapp`:`plain`))}
 var ua=/[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/
 ,da=/[\f^{}\\[~\]|€]/
 ,eo=e=>Intl.Segmenter?Array.from(new Intl.Segmenter().segment(e),({segment:e})=>e):[...e]
 ,H=e=>e===`twilio`||e===`smpp`
 ;function to({obstacle:e,onTemplate:t}){let n=e===`optedOut`
-;return o(`div`,{class:`channel-notice`,role:`status`,children:[o(n?i:y,{}),o(`p`,{children:n?R(`closed.optedOut`):o(w,{children:[o(`b`,{children:R(`closed.${e}`)}),` `,R(t?`closed.useTemplate`:`closed.wait`)]})}),!n&&t&&o(b,{small:!0,onClick:t,children:R(`template.choose`)})]})}
-function no({channel:e,text:t,content:n}){let{window:r,quota:i,kind:a,capabilities:s}=e
-,c=V(t,a)
+;return M(`div`,{class:`channel-notice`,role:`status`,children:[M(n?ot:O,{}),M(`p`,{children:n?R(`closed.optedOut`):M(k,{children:[M(`b`,{children:R(`closed.${e}`)}),` `,R(t?`closed.useTemplate`:`closed.wait`)]})}),!n&&t&&M(N,{small:!0,onClick:t,children:R(`template.choose`)})]})}
+function no({channel:e,text:t,content:n}){let{window:r,quota:i,kind:a,capabilities:o}=e
+,s=V(t,a)
 ,l=r?.closes_at
 ,u=l&&function(e,t){let n=Math.floor((Date.parse(e)-t)/6e4)
-;return n>=2880?{unit:`days`,count:Math.floor(n/1440)}:n>=60?{unit:`hours`,count:Math.floor(n/60)}:{unit:`minutes`,count:Math.max(1,n)}}(l,at.value)
-;return o(`p`,{class:`channel-status`,children:[l&&u&&o(`span`,{class:u.unit===`minutes`?`running-out`:``,title:ne(l),children:R(`window.${u.unit}`,{count:u.count})}),i&&o(`span`,{class:i.left<=1?`running-out`:``,children:R(`window.quota`,i)}),H(a)&&o(ro,{text:(s&&B(c,n,s)?.text)??c})]})}
+;return n>=2880?{unit:`days`,count:Math.floor(n/1440)}:n>=60?{unit:`hours`,count:Math.floor(n/60)}:{unit:`minutes`,count:Math.max(1,n)}}(l,ue.value)
+;return M(`p`,{class:`channel-status`,children:[l&&u&&M(`span`,{class:u.unit===`minutes`?`running-out`:``,title:c(l),children:R(`window.${u.unit}`,{count:u.count})}),i&&M(`span`,{class:i.left<=1?`running-out`:``,children:R(`window.quota`,i)}),H(a)&&M(ro,{text:(o&&B(s,n,o)?.text)??s})]})}
 function ro({text:e}){if(!e.trim())return null;let{segments:t,forcesUcs2:n}=function(e){let t=e.normalize(`NFC`)
 ,n=[...t].find(e=>!ua.test(e)&&!da.test(e))
 ,[r,i]=n?[70,67]:[160,153]
@@ -60,44 +58,44 @@ function ro({text:e}){if(!e.trim())return null;let{segments:t,forcesUcs2:n}=func
 ;for(let e
  of eo(t).flatMap(e=>a(e)>i?[...e]:[e]))s+a(e)>i&&([o,s]=[o+1,0]),s+=a(e);
 return{segments:o,forcesUcs2:n}}(e.trim())
-;return o(w,{children:[o(`span`,{children:R(`sms.segments`,{count:t})}),n&&o(`span`,{children:R(`sms.ucs2`,{character:x(function(e){let t=`U+${(e.codePointAt(0)??0).toString(16).toUpperCase().padStart(4,`0`)}`
+;return M(k,{children:[M(`span`,{children:R(`sms.segments`,{count:t})}),n&&M(`span`,{children:R(`sms.ucs2`,{character:d(function(e){let t=`U+${(e.codePointAt(0)??0).toString(16).toUpperCase().padStart(4,`0`)}`
 ;return/[\p{C}\p{Z}\p{M}]/u.test(e)?t:`${e} (${t})`}(n))})})]})}
 function io({channel:e,text:t,content:n,hasFile:r}){let{capabilities:i,kind:a}=e
-,s=V(t,a)
-,c=s===t?null:{kind:a===`whatsapp`?`markup`:`plain`,text:s}
-,l=(i&&B(s,n,i))??c
-;return o(w,{children:[l&&o(`figure`,{class:`channel-preview`,children:[o(`figcaption`,{children:R(`fallback.${l.kind}`)}),o(`p`,{dir:`auto`,tabIndex:0,children:l.text})]}),r&&i?.files.length===0&&o(`p`,{class:`channel-status`,children:R(`fallback.file`)})]})}
+,o=V(t,a)
+,s=o===t?null:{kind:a===`whatsapp`?`markup`:`plain`,text:o}
+,c=(i&&B(o,n,i))??s
+;return M(k,{children:[c&&M(`figure`,{class:`channel-preview`,children:[M(`figcaption`,{children:R(`fallback.${c.kind}`)}),M(`p`,{dir:`auto`,tabIndex:0,children:c.text})]}),r&&i?.files.length===0&&M(`p`,{class:`channel-status`,children:R(`fallback.file`)})]})}
 var ao=/\{\{\s*(\d+)\s*\}\}/g
 ,oo=e=>Math.max(0,...Array.from(e.matchAll(ao),([,e])=>Number(e)))
 ,so=(e,t)=>e.replace(ao,(e,n)=>t[Number(n)-1]?.trim().replace(/\s+/g,` `)||e)
 ;function co(e,t){let n=e.split(/\{\{\s*nick\s*\}\}/)
 ;return n.some(e=>/\{[{%]/.test(e))?``:n.join(t)}
 var lo=e=>({template:String(e.get(`template`)),values:e.getAll(`value`).map(String)})
-;function uo({templates:e}){let t=k(``)
-,n=k({})
+;function uo({templates:e}){let t=o(``)
+,n=o({})
 ,r=e.find(e=>e.key===t.value)??e[0]
 ;if(!r)return null;let i=e=>`${r.key} ${e}`
-,a=r.values.map((e,t)=>n.value[i(t)]??e)
-;return o(w,{children:[o(s,{name:`template`,label:R(`template.open`),value:r.key,choices:e.map(e=>({value:e.key,label:`${it(e.key)} (${re(e.language.replace(`_`,`-`))})`})),onChange:({currentTarget:e})=>t.value=e.value}),a.map((e,t)=>o(s,{name:`value`,label:R(`template.value`,{number:t+1}),value:e,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>n.value={...n.value,[i(t)]:e.value}},i(t))),o(`figure`,{class:`channel-preview`,children:[o(`figcaption`,{children:R(`template.preview`)}),o(`p`,{dir:`auto`,children:so(r.text,a)})]})]})}
-function es({templates:e,onSend:t,onClose:n}){return o(j,{title:R(`template.title`),action:R(`template.send`),onSubmit:e=>{t(lo(e)),n()
-},onClose:n,children:o(uo,{templates:e})})}
+,s=r.values.map((e,t)=>n.value[i(t)]??e)
+;return M(k,{children:[M(cn,{name:`template`,label:R(`template.open`),value:r.key,choices:e.map(e=>({value:e.key,label:`${C(e.key)} (${a(e.language.replace(`_`,`-`))})`})),onChange:({currentTarget:e})=>t.value=e.value}),s.map((e,t)=>M(cn,{name:`value`,label:R(`template.value`,{number:t+1}),value:e,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>n.value={...n.value,[i(t)]:e.value}},i(t))),M(`figure`,{class:`channel-preview`,children:[M(`figcaption`,{children:R(`template.preview`)}),M(`p`,{dir:`auto`,children:so(r.text,s)})]})]})}
+function es({templates:e,onSend:t,onClose:n}){return M(D,{title:R(`template.title`),action:R(`template.send`),onSubmit:e=>{t(lo(e)),n()
+},onClose:n,children:M(uo,{templates:e})})}
 var ts=[1,7,30,90,365]
 ,ns=7
 ;function rs({session:e,name:t,isOnChannel:n,revision:r}){let i={session:e}
-,a=O(()=>p(`GET /v1/sessions/{session}/block`,{path:i}),e,r)
-,s=k(!1)
-,{busy:c,error:l,run:d}=tt()
-,f=e=>d(async()=>{let t=await e()
+,a=w(()=>b(`GET /v1/sessions/{session}/block`,{path:i}),e,r)
+,s=o(!1)
+,{busy:l,error:u,run:f}=it()
+,m=e=>f(async()=>{let t=await e()
 ;a.cancel(),a.data.value=t,s.value=!1
 })
-,m=e=>()=>{l.value=``,s.value=e
+,h=e=>()=>{u.value=``,s.value=e
 }
-,K=e=>f(()=>nr(`PUT /v1/sessions/{session}/block`,{path:i,body:{for:`${e.get(`days`)}d`}}))
-,M=()=>f(()=>nr(`DELETE /v1/sessions/{session}/block`,{path:i}))
-;if(!a.data.value)return null;let{until:_}=a.data.value
-;return o(w,{children:[o(`div`,{class:_?`block-control blocked`:`block-control`,children:[_&&o(`span`,{class:`grow`,title:ne(_),children:R(`block.until`,{time:rt(_)})}),o(b,{small:!0,..._?{}:{bare:!0,icon:u},onClick:_?M:m(!0),children:R(_?`block.lift`:`block.open`)})]}),s.value?o(j,{title:R(`block.title`,{name:x(t)}),action:R(`block.open`),disabled:c.value,error:l.value,onSubmit:K,onClose:m(!1),children:[o(`p`,{children:R(n?`block.channel`:`block.web`)}),o(is,{})]}):o(en,{text:l.value})]})}
-function is(){let e=k(String(ns))
-;return o(s,{name:`days`,label:R(`block.for`),value:e.value,choices:ts.map(e=>({value:String(e),label:R(`block.days`,{count:e})})),onChange:({currentTarget:t})=>e.value=t.value})}
+,g=e=>m(()=>ce(`PUT /v1/sessions/{session}/block`,{path:i,body:{for:`${e.get(`days`)}d`}}))
+,_=()=>m(()=>ce(`DELETE /v1/sessions/{session}/block`,{path:i}))
+;if(!a.data.value)return null;let{until:v}=a.data.value
+;return M(k,{children:[M(`div`,{class:v?`block-control blocked`:`block-control`,children:[v&&M(`span`,{class:`grow`,title:c(v),children:R(`block.until`,{time:sn(v)})}),M(N,{small:!0,...v?{}:{bare:!0,icon:p},onClick:v?_:h(!0),children:R(v?`block.lift`:`block.open`)})]}),s.value?M(D,{title:R(`block.title`,{name:d(t)}),action:R(`block.open`),disabled:l.value,error:u.value,onSubmit:g,onClose:h(!1),children:[M(`p`,{children:R(n?`block.channel`:`block.web`)}),M(is,{})]}):M(dt,{text:u.value})]})}
+function is(){let e=o(String(ns))
+;return M(cn,{name:`days`,label:R(`block.for`),value:e.value,choices:ts.map(e=>({value:String(e),label:R(`block.days`,{count:e})})),onChange:({currentTarget:t})=>e.value=t.value})}
 var U=({channel:e},{identifiers:t})=>t.find(({kind:t,scope:n})=>t===`channel`&&n===e)?.value
 ,as=({kind:e,can_start:t})=>e===`email`&&t
 ,os=(e=[],t)=>e.filter(e=>t.forward?as(e):e.can_start||U(e,t))
@@ -105,15 +103,15 @@ var U=({channel:e},{identifiers:t})=>t.find(({kind:t,scope:n})=>t===`channel`&&n
 ;return U(e,t)??(n.find(({verified:e})=>e)??n[0])?.value??``}
 var W=({kind:e})=>e===`whatsapp`||H(e)
 ,cs=(e,t)=>e.find(({channel:e})=>e===t.channel)??e.find(e=>W(e)&&ss(e,t))??e.find(e=>U(e,t))??e.find(W)??e[0]
-;function ls({recipient:e,onOpen:t}){return os(te.value?.channels,e).length===0?null:o(b,{small:!0,icon:v,onClick:()=>t(e),children:R(`new.title`)})}
+;function ls({recipient:e,onOpen:t}){return os(s.value?.channels,e).length===0?null:M(N,{small:!0,icon:ae,onClick:()=>t(e),children:R(`new.title`)})}
 function us(e,{from:t,to:n}){if(t>=n)return[];let r=(e.codePointAt(t-1)??0)>65535
 ;return[{start:[...e.slice(0,t)].length-Number(r),end:[...e.slice(0,n)].length}]}
 function ds(e,t){let n=[]
 ;for(let r=e.indexOf(t)
 ;r>=0;r=e.indexOf(t,r+1))n.push(r);
 return n}
-var ec=e(0)
-,tc=e=>e instanceof K&&(l.value||ae.value)
+var ec=h(0)
+,tc=e=>e instanceof ne&&(m.value||u.value)
 ;function nc(e,t=``){let n=getSelection()
 ;if(!n?.rangeCount)return null;let r=n.getRangeAt(0)
 ,i=[...e?.querySelectorAll(`.message .text`)??[]].find(e=>e.contains(r.commonAncestorContainer))
@@ -123,46 +121,46 @@ async function rc(e,{versions:t,field:n},r){let i=n?{field:n}:{}
 ;for(let n
  of t){let a=n===t.at(-1)?r:[]
 ,o={session:e.session,seq:n}
-;await p(`POST /v1/sessions/{session}/messages/{seq}/redact`,{path:o,body:a.length?{...i,ranges:a}:i}),e.showRedaction({...i,of:n,ranges:a}),ec.value+=1
+;await b(`POST /v1/sessions/{session}/messages/{seq}/redact`,{path:o,body:a.length?{...i,ranges:a}:i}),e.showRedaction({...i,of:n,ranges:a}),ec.value+=1
 }}
 function ic({model:e,message:t,onClose:n}){let{versions:r,text:i,selected:a}=t
-,s=ai()
-,c=ri(null)
-,l=k(function(e,t){if(!t?.text)return{from:0,to:0};let{before:n,text:r}=t
+,s=te()
+,c=S(null)
+,l=o(function(e,t){if(!t?.text)return{from:0,to:0};let{before:n,text:r}=t
 ,i=ds(n+r,r).length-1
 ,a=ds(e,r)[i]
 ;return a===void 0?{from:0,to:0}:{from:a,to:a+r.length}}(i,a))
-,{busy:u,error:d,run:f}=tt()
+,{busy:u,error:d,run:f}=it()
 ,p=i.replaceAll(`\r`,` `)
-;ii(()=>{c.current?.focus(),c.current?.setSelectionRange(l.peek().from,l.peek().to)
+;de(()=>{c.current?.focus(),c.current?.setSelectionRange(l.peek().from,l.peek().to)
 },[]);
 let m=({currentTarget:e})=>{l.value={from:e.selectionStart,to:e.selectionEnd}
 }
-,K=e.events.value.some(e=>e.type===`data`&&e.set[`system.forwarded_to`])
-,M=us(i,l.value)
-;return o(j,{title:R(t.field?`redact.titleField`:`redact.title`),action:R(M.length?`redact.selection`:t.field?`redact.wholeField`:`redact.whole`),disabled:u.value,error:d.value,onSubmit:()=>void f(()=>rc(e,t,M).then(n)),onClose:n,children:[o(`div`,{class:`labelled`,children:[o(`label`,{class:`label`,for:s,children:R(`redact.select`)}),o(`textarea`,{id:s,ref:c,class:`field`,rows:4,dir:`auto`,inputMode:`none`,spellcheck:!1,"aria-readonly":`true`,value:p,onBeforeInput:e=>e.preventDefault(),onInput:({currentTarget:e})=>e.value=p,onSelect:m,onKeyUp:m,onClick:m})]}),o(`div`,{class:`labelled`,children:[o(`span`,{class:`label`,children:R(`redact.result`)}),o(`p`,{class:`redacted-preview`,dir:`auto`,children:de(i,M)})]}),r.length>1&&!t.field&&o(`p`,{children:R(`redact.versions`)}),K&&o(`p`,{children:R(`redact.forwarded`)}),o(`p`,{class:`soft`,children:R(`redact.warning`)})]})}
+,h=e.events.value.some(e=>e.type===`data`&&e.set[`system.forwarded_to`])
+,g=us(i,l.value)
+;return M(D,{title:R(t.field?`redact.titleField`:`redact.title`),action:R(g.length?`redact.selection`:t.field?`redact.wholeField`:`redact.whole`),disabled:u.value,error:d.value,onSubmit:()=>void f(()=>rc(e,t,g).then(n)),onClose:n,children:[M(`div`,{class:`labelled`,children:[M(`label`,{class:`label`,for:s,children:R(`redact.select`)}),M(`textarea`,{id:s,ref:c,class:`field`,rows:4,dir:`auto`,inputMode:`none`,spellcheck:!1,"aria-readonly":`true`,value:p,onBeforeInput:e=>e.preventDefault(),onInput:({currentTarget:e})=>e.value=p,onSelect:m,onKeyUp:m,onClick:m})]}),M(`div`,{class:`labelled`,children:[M(`span`,{class:`label`,children:R(`redact.result`)}),M(`p`,{class:`redacted-preview`,dir:`auto`,children:tn(i,g)})]}),r.length>1&&!t.field&&M(`p`,{children:R(`redact.versions`)}),h&&M(`p`,{children:R(`redact.forwarded`)}),M(`p`,{class:`soft`,children:R(`redact.warning`)})]})}
 function ac(e,{edits:t=[],caption:n,file:r}={}){let i=(t,n)=>n?{versions:[e.seq],text:n,field:t}:null
 ;return e.type===`message`||e.type===`note`?{versions:[e.seq,...t],text:e.text}:n?{versions:t,text:n}:e.type===`consult_requested`?i(`note`,e.note):e.type===`attachment_pending`?r?{versions:[...e.name?[e.seq]:[],r.seq],text:r.name,field:`name`}:i(`name`,e.name):e.type===`notice`?e.kind===`url`?i(`url`,e.url):e.kind===`file`?i(`name`,e.name):null:null}
-function oc({model:e}){let t=k(null)
+function oc({model:e}){let t=o(null)
 ;if(!tc(e))return null;let n=function(e){let t=(e,t,n={})=>Object.entries(n).map(([n,r])=>({versions:[e],text:r,field:t+n}))
 ;return e.flatMap(e=>{let{seq:n}=e
 ;return e.type===`created`?[...t(n,`contact.`,e.contact),...t(n,`data.`,e.data)]:e.type===`joined`&&e.party.role===`customer`?t(n,``,{nick:e.party.nick}):e.type===`notice`&&e.kind===`nick`?t(n,``,{nick:e.nick}):e.type===`action`&&e.step===`ended`?t(n,``,{result:e.result}):e.type===`action`&&e.step===`proposed`?[...t(n,``,{arguments:e.arguments}),...t(n,`bound.`,e.bound)]:`cc`in e&&e.cc?t(n,``,{cc:e.cc.join(`, `)}):e.type===`data`?t(n,`data.`,e.set):[]}).filter(({text:e})=>/[^*]/.test(e))}(e.events.value)
-;return o(w,{children:[n.length>0&&o(c,{label:R(`redact.data`),icon:an,children:o(`div`,{class:`redact-values`,children:n.map(e=>o(b,{bare:!0,onClick:()=>t.value=e,children:o(`span`,{class:`cut`,children:[e.field===`nick`?R(`new.name`):or(e.field.replace(/^\w+\./,``)),`:`,` `,o(`bdi`,{children:e.text})]})},`${e.versions} ${e.field}`))})}),t.value&&o(ic,{model:e,message:{...t.value,selected:null},onClose:()=>t.value=null})]})}
+;return M(k,{children:[n.length>0&&M(i,{label:R(`redact.data`),icon:l,children:M(`div`,{class:`redact-values`,children:n.map(e=>M(N,{bare:!0,onClick:()=>t.value=e,children:M(`span`,{class:`cut`,children:[e.field===`nick`?R(`new.name`):or(e.field.replace(/^\w+\./,``)),`:`,` `,M(`bdi`,{children:e.text})]})},`${e.versions} ${e.field}`))})}),t.value&&M(ic,{model:e,message:{...t.value,selected:null},onClose:()=>t.value=null})]})}
 var G=([e])=>e?.type===`created`&&e.channel||``
-,h=e=>p(`GET /v1/sessions/{session}/channel`,{path:{session:e}})
+,K=e=>b(`GET /v1/sessions/{session}/channel`,{path:{session:e}})
 ,sc=[`attachment_pending`,`reaction`,`opt_out_changed`,`resend_requested`]
 ,cc=new WeakMap
 ;function lc(e){let{session:t,events:n,outbox:r}=e
-,i=cc.get(e)??new ut(()=>h(t))
+,i=cc.get(e)??new nt(()=>K(t))
 ;cc.set(e,i);
 let a=G(n.value)
-,o=n.value.findLast(e=>T(e)!==null||sc.includes(e.type))
+,o=n.value.findLast(e=>A(e)!==null||sc.includes(e.type))
 ,s=r.value.findLast(({state:e})=>e===`refused`)
 ,c=a!==``&&!i.data.value&&!i.problem.value
-,l=ri(``)
-;return a&&!(c&&l.current)&&(l.current=`${o?.seq} ${s?.n}`),A(()=>(a&&i.load(),()=>i.cancel()),[i,a,l.current]),c?void 0:i.data.value}
-var uc=e=>ei(()=>C(()=>(function(e,t){if(!e)return null;let{window:n,quota:r,opted_out:i}=e
-;return i?`optedOut`:n?!n.closes_at||Date.parse(n.closes_at)<=t?`window`:r?.left===0?`quota`:n.open?null:`window`:null})(e,at.value)),[e]).value
+,l=S(``)
+;return a&&!(c&&l.current)&&(l.current=`${o?.seq} ${s?.n}`),E(()=>(a&&i.load(),()=>i.cancel()),[i,a,l.current]),c?void 0:i.data.value}
+var uc=e=>rt(()=>x(()=>(function(e,t){if(!e)return null;let{window:n,quota:r,opted_out:i}=e
+;return i?`optedOut`:n?!n.closes_at||Date.parse(n.closes_at)<=t?`window`:r?.left===0?`quota`:n.open?null:`window`:null})(e,ue.value)),[e]).value
 ;function dc(e){let t=new Map
 ,n=new Map
 ,r=(e,t)=>n.set(e,{...n.get(e),...t})
@@ -201,10 +199,10 @@ of e)n.position<o.position&&(n.status===`sent`||n.status===`delivered`)&&e.set(t
 function il(e,t){let n=J(e.reached,t)
 ;return(e.status===`failed`||e.status===`skipped`?!e.reached:q.some(t=>t===e.status))?{...e,status:n,reached:n,reason:void 0,code:void 0}:{...e,reached:n}}
 var al=new WeakMap
-;function Y(e){let t=al.get(e)??C(()=>{let{value:t}=e.events
+;function Y(e){let t=al.get(e)??x(()=>{let{value:t}=e.events
 ,n=t[0]?.type===`created`?t[0].service:``
 ,r=G(t)
-,i=!!r&&(E(r)?.kind===`email`||t.some(e=>e.type===`message`&&e.email))
+,i=!!r&&(j(r)?.kind===`email`||t.some(e=>e.type===`message`&&e.email))
 ;return{...dc(t),channel:r,isEmail:i,service:n,deliveries:function(e){let t=new Map
 ,n
 ;for(let r
@@ -216,213 +214,213 @@ var al=new WeakMap
 return t}(t)}})
 ;return al.set(e,t),t}
 var ol=[`referral_title`,`referral_text`,`referral_ref`,`intent`,`group`,`referral_type`,`referral_id`]
-,sl=[P,F,li,di,rn,`system.sent_by`]
+,sl=[P,F,li,di,ui,`system.sent_by`]
 ,cl=[`joined`,`left`,`away`,`back`,`idle_alert`,`closed`]
-,ll=[N,M]
+,ll=[ci,lr]
 ;function ul(e,t){if(Y(t).peek().isEmail&&!function(e){return e.type===`data`?!ll.some(t=>t in e.set||e.removed?.includes(t)):!cl.includes(e.type)&&(e.type!==`notice`||e.kind!==`nick`)}(e))return null;switch(e.type){case`message_deleted`:return R(`message.unsent`);case`attachment_pending`:return e.name||R(`file.unnamed`);case`data`:{if(e.set[`system.forwarded_to`])return R(`email.forwarded`);if(sl.some(t=>t in e.set||e.removed?.includes(t)))return null;let t=ol.flatMap(t=>e.set[`system.${t}`]??[]).slice(0,2)
-;return t.length>0?R(`event.entry`,{entry:t.map(x).join(` · `)}):void 0}case`opt_out_changed`:return R(e.opted_out?`event.optedOut`:`event.optedIn`);case`delivery_recorded`:{let n=t.events.peek().find(t=>t.type===`delivery_target_added`&&t.target===e.target)
+;return t.length>0?R(`event.entry`,{entry:t.map(d).join(` · `)}):void 0}case`opt_out_changed`:return R(e.opted_out?`event.optedOut`:`event.optedIn`);case`delivery_recorded`:{let n=t.events.peek().find(t=>t.type===`delivery_target_added`&&t.target===e.target)
 ;return n?.type!==`delivery_target_added`||n.kind!==`email`?null:e.outcome===`sent`?R(`event.emailed`):e.outcome===`retrying`?R(`event.emailDelayed`):e.reason===`unreachable`?R(`event.emailBounced`):e.outcome===`failed`?R(`event.emailFailed`):null}case`attachment_failed`:case`delivery_status`:case`delivery_target_added`:case`delivery_target_removed`:case`message_edited`:case`message_redacted`:case`reaction`:case`resend_requested`:case`superseded`:return null;default:e.type
 }}
 var dl=new Map([[`whatsapp`,`WhatsApp`],[`messenger`,`Messenger`],[`instagram`,`Instagram`],[`x`,`X`]])
-;function X(e,t){if(!(`external`in e&&e.external))return ar(e,t);let n=dl.get(E(Y(t).peek().channel)?.kind)
+;function X(e,t){if(!(`external`in e&&e.external))return ur(e,t);let n=dl.get(j(Y(t).peek().channel)?.kind)
 ;return n?R(`message.fromApp`,{app:n}):R(`message.fromOtherApp`)}
 var eu=16
-,tu=new Map
-;function nu(e,t){let n=`${e} ${t}`
-,r=tu.get(n)??ni(e,t).finally(()=>tu.delete(n))
-;return tu.set(n,r),r}
-async function ru(e,t){let n=e.files?.through||(l.peek()?``:e.session)
+,Z=new Map
+;function tu(e,t){let n=`${e} ${t}`
+,r=Z.get(n)??an(e,t).finally(()=>Z.delete(n))
+;return Z.set(n,r),r}
+async function nu(e,t){let n=e.files?.through||(m.peek()?``:e.session)
 ;for(let r=e
 ,i=0
 ;i<eu;i+=1){let[e]=r.events.peek()
 ,i=e?.type===`created`&&e.reopens
-;if(!i)break;r=await nu(i,n).catch(e=>{if(n&&e instanceof ct&&!e.retryable)return nu(i,``);throw e});
+;if(!i)break;r=await tu(i,n).catch(e=>{if(n&&e instanceof dr&&!e.retryable)return tu(i,``);throw e});
 let a=r.events.peek().find(e=>e.id===t)
 ;if(a)return{model:r,seq:a.type===`delivery_recorded`?a.of:a.seq}}return null}
-function iu({model:e,seq:t}){let{bySeq:n,amendments:r}=Y(e).value
+function ru({model:e,seq:t}){let{bySeq:n,amendments:r}=Y(e).value
 ,i=n.get(t)
 ,a=i?.type===`attachment_pending`?r.get(t)?.file??i:i
-,s=e.party(i?.by)
-;return o(`blockquote`,{class:`quote`,children:[o(`span`,{class:`unseen`,children:[R(`quote.label`),` `]}),s?.nick&&o(`b`,{children:dr(s)}),o(`span`,{class:`cut`,dir:`auto`,children:(a&&(T(a)??ul(a,e)))??R(`quote.missing`)})]})}
-function au({model:e,id:t}){let{data:n}=O(()=>ru(e,t),`${e.session} ${t}`)
-;return o(iu,{...n.value??{model:e,seq:0}})}
-var ou=/^Email from (\S+)( \(not verified\))?\n\n/
-,su=6e4
-,Z=e=>`envelope`in e?e.envelope:void 0
-,cu=e=>e.kind===`message`||e.kind===`file`||e.kind===`line`&&e.event.type===`attachment_pending`
-,lu=(e,t)=>e.type===`note`||e.audience!==`all`||t.party(e.by)?.role===`customer`
-;function uu(e,t){if(Z(e)||e.type===`message`&&e.email)return!0;let n=e.by===void 0&&!e.by_staff&&!e.by_integration
-;return e.type===`note`?n&&ou.test(e.text):e.audience===`all`&&Y(t).peek().isEmail}
-function du(e,t,n){let[{event:r}]=e
-,i=Z(r)
-;if(i||Z(t))return t.seq<r.seq+(i?.parts??0);let a=t.by===r.by&&t.by_staff===r.by_staff&&t.audience===r.audience
-;if(lu(r,n))return a&&t.at===r.at&&t.seq===r.seq+e.length;let o=({seq:e})=>Y(n).peek().deliveries.get(e)?.status===`sent`
-;return a&&o(r)&&o(t)&&Date.parse(t.at)-Date.parse(r.at)<su}
-function ed(e,t){let n=t=>`of`in t&&e.some(({seq:e})=>e===t.of)
+,o=e.party(i?.by)
+;return M(`blockquote`,{class:`quote`,children:[M(`span`,{class:`unseen`,children:[R(`quote.label`),` `]}),o?.nick&&M(`b`,{children:dn(o)}),M(`span`,{class:`cut`,dir:`auto`,children:(a&&(A(a)??ul(a,e)))??R(`quote.missing`)})]})}
+function iu({model:e,id:t}){let{data:n}=w(()=>nu(e,t),`${e.session} ${t}`)
+;return M(ru,{...n.value??{model:e,seq:0}})}
+var au=/^Email from (\S+)( \(not verified\))?\n\n/
+,ou=6e4
+,Q=e=>`envelope`in e?e.envelope:void 0
+,su=e=>e.kind===`message`||e.kind===`file`||e.kind===`line`&&e.event.type===`attachment_pending`
+,cu=(e,t)=>e.type===`note`||e.audience!==`all`||t.party(e.by)?.role===`customer`
+;function lu(e,t){if(Q(e)||e.type===`message`&&e.email)return!0;let n=e.by===void 0&&!e.by_staff&&!e.by_integration
+;return e.type===`note`?n&&au.test(e.text):e.audience===`all`&&Y(t).peek().isEmail}
+function uu(e,t,n){let[{event:r}]=e
+,i=Q(r)
+;if(i||Q(t))return t.seq<r.seq+(i?.parts??0);let a=t.by===r.by&&t.by_staff===r.by_staff&&t.audience===r.audience
+;if(cu(r,n))return a&&t.at===r.at&&t.seq===r.seq+e.length;let o=({seq:e})=>Y(n).peek().deliveries.get(e)?.status===`sent`
+;return a&&o(r)&&o(t)&&Date.parse(t.at)-Date.parse(r.at)<ou}
+function du(e,t){let n=t=>`of`in t&&e.some(({seq:e})=>e===t.of)
 ,r=t.find(e=>e.type===`message_redacted`&&n(e))
 ,i=t.find(e=>e.type===`delivery_recorded`&&e.outcome===`sent`&&n(e))
 ;if(r)return i&&i.seq<r.seq?`redacted`:`hidden`;if(e.some(e=>`masked`in e))return t.some(({type:e})=>e===`stopped`)?`hidden`:`masked`}
-function td(e,t){let n={}
+function ed(e,t){let n={}
 ;for(let r
  of e.events.peek()){if(t&&r.at>t)break;if(r.type===`created`&&Object.assign(n,r.data),r.type===`data`){Object.assign(n,r.set);
 for(let e
  of r.removed??[])delete n[e]
 }}return n}
-function nd(e,t){let n=Z(e)
+function td(e,t){let n=Q(e)
 ;if(n)return n;let r={from:``,from_name:``,to:[],cc:[],bcc:[],subject:``}
-;if(e.type===`note`)return{...r,from:ou.exec(e.text)?.[1]??``};let i=td(t,e.at)
+;if(e.type===`note`)return{...r,from:au.exec(e.text)?.[1]??``};let i=ed(t,e.at)
 ,a=i[`customer.subject`]??``
-;return lu(e,t)?{...r,subject:a,to:I(i[F]),cc:I(i[P])}:{...r,subject:a,cc:`cc`in e&&e.cc||[]}}
-function rd({event:e,failure:t}){let n=t&&(`file.failed.${t}`in L?t:`unavailable`)
-;return o(w,{children:[o(`p`,{class:`row`,children:[o(m,{size:`large`}),o(`span`,{class:`cut`,dir:`auto`,children:e.name||R(`file.unnamed`)}),e.bytes!==void 0&&o(`span`,{class:`soft`,children:oe(e.bytes)})]}),o(`p`,{class:`small-text ${n?`trouble`:`soft`}`,children:R(n?`file.failed.${n}`:`file.pending`)})]})}
-function id({model:e,seq:t,name:n}){let r=k(``)
-,i=k(!1)
-,a=ri(null)
+;return cu(e,t)?{...r,subject:a,to:I(i[F]),cc:I(i[P])}:{...r,subject:a,cc:`cc`in e&&e.cc||[]}}
+function nd({event:e,failure:t}){let n=t&&(`file.failed.${t}`in L?t:`unavailable`)
+;return M(k,{children:[M(`p`,{class:`row`,children:[M(se,{size:`large`}),M(`span`,{class:`cut`,dir:`auto`,children:e.name||R(`file.unnamed`)}),e.bytes!==void 0&&M(`span`,{class:`soft`,children:ct(e.bytes)})]}),M(`p`,{class:`small-text ${n?`trouble`:`soft`}`,children:R(n?`file.failed.${n}`:`file.pending`)})]})}
+function rd({model:e,seq:t,name:n}){let r=o(``)
+,i=o(!1)
+,a=S(null)
 ,s=n=>e.files?.link(t,n).then(e=>r.value=e.playable?`${e.url}${n?`#${Date.now()}`:``}`:``,()=>r.value=``)
-;return A(()=>void s(!1),[t]),i.value?o(`p`,{class:`small-text soft`,children:R(`file.unplayable`)}):r.value?o(`audio`,{controls:!0,preload:`metadata`,src:r.value,"aria-label":n,onError:({currentTarget:e})=>{i.value=a.current!==null,a.current={time:e.currentTime,wasPlaying:!e.paused},i.value||s(!0)
+;return E(()=>void s(!1),[t]),i.value?M(`p`,{class:`small-text soft`,children:R(`file.unplayable`)}):r.value?M(`audio`,{controls:!0,preload:`metadata`,src:r.value,"aria-label":n,onError:({currentTarget:e})=>{i.value=a.current!==null,a.current={time:e.currentTime,wasPlaying:!e.paused},i.value||s(!0)
 },onLoadedData:({currentTarget:e})=>{let t=a.current
 ;a.current=null,t&&(e.currentTime=t.time),t?.wasPlaying&&e.play().catch(()=>{})
 }}):null}
-var ad=e=>er(e)!==e.text
-,od=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
-;function sd({isUnfolded:e}){return o(b,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:R(e.value?`email.fold`:`email.unfold`)})}
-var cd={sending:y,retrying:y,sent:t,delivered:r,read:r,skipped:dn,failed:i}
-;function ld({delivery:e,lacksReceipts:t,hasSendDelay:n,onResend:r,onCancel:i}){let{status:a,reached:s,reason:c,code:l,duplicated:u,fallback:d,isBlocked:p}=e
-,m=cd[a]
-,K=a===`sent`&&t
-,M=a===`failed`
-,_=c&&`reason.${c}`in L?R(`reason.${c}`):``
-;return o(w,{children:[d&&o(`span`,{children:R(`status.fallback`)}),u&&s&&o(`span`,{children:[o(f,{size:`small`}),` `,R(`status.duplicated`)]}),M&&s&&s!==`sent`&&o(`span`,{children:R(`status.${s}`)}),o(`span`,{class:`delivery ${a}`,title:K?R(`status.final`):l&&R(`status.code`,{code:l}),children:[o(m,{size:`small`}),` `,R(`status.${a}`),_&&`${a===`retrying`?`.`:`:`} ${_}`,K&&o(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),M&&r&&o(b,{small:!0,onClick:r,children:R(`status.resend`)}),(a===`retrying`||p||n&&a===`sending`)&&i&&o(b,{small:!0,onClick:i,children:R(`status.cancel`)})]})}
-var ud=lt(async()=>(await S(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
+var id=e=>cr(e)!==e.text
+,ad=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
+;function od({isUnfolded:e}){return M(N,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:R(e.value?`email.fold`:`email.unfold`)})}
+var sd={sending:O,retrying:O,sent:v,delivered:ut,read:ut,skipped:g,failed:ot}
+;function cd({delivery:e,lacksReceipts:t,hasSendDelay:n,onResend:r,onCancel:i}){let{status:a,reached:o,reason:s,code:c,duplicated:l,fallback:u,isBlocked:d}=e
+,f=sd[a]
+,p=a===`sent`&&t
+,m=a===`failed`
+,h=s&&`reason.${s}`in L?R(`reason.${s}`):``
+;return M(k,{children:[u&&M(`span`,{children:R(`status.fallback`)}),l&&o&&M(`span`,{children:[M(_,{size:`small`}),` `,R(`status.duplicated`)]}),m&&o&&o!==`sent`&&M(`span`,{children:R(`status.${o}`)}),M(`span`,{class:`delivery ${a}`,title:p?R(`status.final`):c&&R(`status.code`,{code:c}),children:[M(f,{size:`small`}),` `,R(`status.${a}`),h&&`${a===`retrying`?`.`:`:`} ${h}`,p&&M(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),m&&r&&M(N,{small:!0,onClick:r,children:R(`status.resend`)}),(a===`retrying`||d||n&&a===`sending`)&&i&&M(N,{small:!0,onClick:i,children:R(`status.cancel`)})]})}
+var ld=tt(async()=>(await y(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
 ;return{ActionLine:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)).ActionLine)
-,Q=ui({})
-;function dd({card:e,...t}){let{row:n,model:r}=t
-,i=D(Q)
+,$=ri({})
+;function ud({card:e,...t}){let{row:n,model:r}=t
+,i=le($)
 ,a=e?.isUnfolded??{value:!1}
-;if(n.kind===`line`&&n.folded)return o(tf,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return o(ud,{model:r,event:n.event});let s=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
-;if(!(`event`in n)||n.kind===`line`&&!s&&!(i.onRedact&&ac(n.event)))return o(lr,{...t});let{event:c}=n
-,{amendments:l,deliveries:u,channel:d}=Y(r).value
-,f=c.type===`message_deleted`
-,p=!f&&l.get(c.seq)||{}
-,m=u.get(c.seq)
-,K=r.party(c.by)?.role===`customer`&&!(`external`in c&&c.external)
-,M=n.kind===`file`?n.event:p.file
-,_=d!==``&&c.audience===`all`
-,ee=i.Below&&K&&o(i.Below,{model:r,event:c})
-;if(e?.isReplaced)return o(`div`,{class:`entry`,children:ee});let v=[`entry`,K?`inbound`:`outbound`,_&&`on-channel`,p.isRetracted&&`retracted`]
-;return o(`div`,{class:v.filter(Boolean).join(` `),"data-status":m?.status,children:[`reply_to`in c&&c.reply_to!==void 0&&o(iu,{model:r,seq:c.reply_to}),`reply_to_id`in c&&c.reply_to_id&&o(au,{model:r,id:c.reply_to_id}),o(`div`,{class:`entry-row`,children:[M?o(rf,{file:M,model:r,isGone:p.isGone===!0}):s?o(of,{event:c,model:r,amendment:p}):e?.body||o(lr,{...t,row:a.value?function(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
-;return{...e,event:n}}(n):n}),i.onQuote&&_&&!f&&o(b,{bare:!0,small:!0,class:`entry-action`,icon:ln,iconLabel:R(`message.reply`),onClick:()=>i.onQuote?.(c.seq)}),i.canWrite&&!d&&!p.isRetracted&&c.type===`message`&&r.isMine(c.by)&&o(lf,{event:c,model:r}),i.onRedact&&o(cf,{event:c,amendment:p,isUnfolded:a.value,onRedact:i.onRedact})]}),p.caption&&o(af,{text:p.caption}),ee,!e&&o(`div`,{class:`entry-notes`,children:[o(sf,{event:c,amendment:p}),o(ef,{model:r,seq:c.seq})]})]})}
-function ef({model:e,seq:t}){let n=D(Q)
+;if(n.kind===`line`&&n.folded)return M(ef,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return M(ld,{model:r,event:n.event});let o=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
+;if(!(`event`in n)||n.kind===`line`&&!o&&!(i.onRedact&&ac(n.event)))return M(ir,{...t});let{event:s}=n
+,{amendments:c,deliveries:l,channel:u}=Y(r).value
+,d=s.type===`message_deleted`
+,f=!d&&c.get(s.seq)||{}
+,p=l.get(s.seq)
+,m=r.party(s.by)?.role===`customer`&&!(`external`in s&&s.external)
+,h=n.kind===`file`?n.event:f.file
+,g=u!==``&&s.audience===`all`
+,_=i.Below&&m&&M(i.Below,{model:r,event:s})
+;if(e?.isReplaced)return M(`div`,{class:`entry`,children:_});let v=[`entry`,m?`inbound`:`outbound`,g&&`on-channel`,f.isRetracted&&`retracted`]
+;return M(`div`,{class:v.filter(Boolean).join(` `),"data-status":p?.status,children:[`reply_to`in s&&s.reply_to!==void 0&&M(ru,{model:r,seq:s.reply_to}),`reply_to_id`in s&&s.reply_to_id&&M(iu,{model:r,id:s.reply_to_id}),M(`div`,{class:`entry-row`,children:[h?M(nf,{file:h,model:r,isGone:f.isGone===!0}):o?M(af,{event:s,model:r,amendment:f}):e?.body||M(ir,{...t,row:a.value?function(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
+;return{...e,event:n}}(n):n}),i.onQuote&&g&&!d&&M(N,{bare:!0,small:!0,class:`entry-action`,icon:nn,iconLabel:R(`message.reply`),onClick:()=>i.onQuote?.(s.seq)}),i.canWrite&&!u&&!f.isRetracted&&s.type===`message`&&r.isMine(s.by)&&M(cf,{event:s,model:r}),i.onRedact&&M(sf,{event:s,amendment:f,isUnfolded:a.value,onRedact:i.onRedact})]}),f.caption&&M(rf,{text:f.caption}),_,!e&&M(`div`,{class:`entry-notes`,children:[M(of,{event:s,amendment:f}),M(dd,{model:r,seq:s.seq})]})]})}
+function dd({model:e,seq:t}){let n=le($)
 ,r=Y(e).value.deliveries.get(t)
-;return r?o(ld,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>nf(e,`resend`,t):void 0,onCancel:n.canWrite?()=>nf(e,`retract`,t):void 0}):null}
-function tf({rows:e,...t}){return o(`details`,{class:`events`,children:[o(`summary`,{children:a(`event.folded`,{count:e.length})}),e.map(e=>o(dd,{...t,row:e},e.key))]})}
-function nf(e,t,n){if(!(e instanceof ue))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
+;return r?M(cd,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>tf(e,`resend`,t):void 0,onCancel:n.canWrite?()=>tf(e,`retract`,t):void 0}):null}
+function ef({rows:e,...t}){return M(`details`,{class:`events`,children:[M(`summary`,{children:on(`event.folded`,{count:e.length})}),e.map(e=>M(ud,{...t,row:e},e.key))]})}
+function tf(e,t,n){if(!(e instanceof ln))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
 ;r&&r.state!==`refused`||(r&&e.withdraw(r),e.thread.post({op:t,seq:n}))
 }
-function rf({file:e,model:t,isGone:n}){return o(ir,{event:e,model:t,isGone:n,isStaff:!0,author:X(e,t),whisper:nn(e,t),children:!n&&e.mime.startsWith(`audio/`)&&o(id,{model:t,seq:e.seq,name:e.name})})}
-function af({text:e}){return o(`div`,{class:`entry-row`,children:o(`div`,{class:`message theirs customer`,children:o(`div`,{class:`what`,children:o(`p`,{class:`text`,dir:`auto`,children:o(ur,{text:e})})})})})}
-function of({event:e,model:t,amendment:n}){return o(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[o(`div`,{class:`what`,children:e.type===`attachment_pending`?o(w,{children:[o(`p`,{class:`author`,children:X(e,t)}),o(rd,{event:e,failure:n.failure})]}):o(`p`,{class:`text soft`,children:R(`message.unsent`)})}),o(`span`,{class:`at`,children:o(`time`,{dateTime:e.at,title:ne(e.at),children:d(e.at)})})]})}
-function sf({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return o(w,{children:[[...t??[]].map(([e,t])=>o(`span`,{class:`reaction`,children:[o(`span`,{class:`unseen`,children:[R(`message.reaction`),` `]}),t]},e)),n&&o(`span`,{children:R(`message.edited`)}),r&&o(`span`,{children:R(`message.retracted`)}),e.type===`message`&&e.template&&o(`span`,{children:R(`message.template`,{name:it(e.template.key)})})]})}
-function cf({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=ac(e,t)
-;return i?o(b,{bare:!0,small:!0,class:`entry-action`,icon:an,iconLabel:R(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:nc(t.closest(`.entry`),n?``:od(e))})}):null}
-function lf({event:e,model:t}){let n=k(!1)
-,r=k(0)
-,i=se(Y(t).peek().service)?.retract_within_s??0
+function nf({file:e,model:t,isGone:n}){return M(tr,{event:e,model:t,isGone:n,isStaff:!0,author:X(e,t),whisper:ei(e,t),children:!n&&e.mime.startsWith(`audio/`)&&M(rd,{model:t,seq:e.seq,name:e.name})})}
+function rf({text:e}){return M(`div`,{class:`entry-row`,children:M(`div`,{class:`message theirs customer`,children:M(`div`,{class:`what`,children:M(`p`,{class:`text`,dir:`auto`,children:M(un,{text:e})})})})})}
+function af({event:e,model:t,amendment:n}){return M(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[M(`div`,{class:`what`,children:e.type===`attachment_pending`?M(k,{children:[M(`p`,{class:`author`,children:X(e,t)}),M(nd,{event:e,failure:n.failure})]}):M(`p`,{class:`text soft`,children:R(`message.unsent`)})}),M(`span`,{class:`at`,children:M(`time`,{dateTime:e.at,title:c(e.at),children:lt(e.at)})})]})}
+function of({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return M(k,{children:[[...t??[]].map(([e,t])=>M(`span`,{class:`reaction`,children:[M(`span`,{class:`unseen`,children:[R(`message.reaction`),` `]}),t]},e)),n&&M(`span`,{children:R(`message.edited`)}),r&&M(`span`,{children:R(`message.retracted`)}),e.type===`message`&&e.template&&M(`span`,{children:R(`message.template`,{name:C(e.template.key)})})]})}
+function sf({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=ac(e,t)
+;return i?M(N,{bare:!0,small:!0,class:`entry-action`,icon:l,iconLabel:R(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:nc(t.closest(`.entry`),n?``:ad(e))})}):null}
+function cf({event:e,model:t}){let n=o(!1)
+,r=o(0)
+,i=ee(Y(t).peek().service)?.retract_within_s??0
 ,a=Date.parse(e.at)+i*1e3
-,s=i>0&&r.value!==a?a-ot.now():0
-;return A(()=>{let e=s>0?setTimeout(()=>r.value=a,s):void 0
-;return()=>clearTimeout(e)},[a]),s<=0?null:o(b,{bare:!n.value,small:!0,class:`entry-action`,onClick:()=>{n.value&&nf(t,`retract`,e.seq),n.value=!n.value
+,s=i>0&&r.value!==a?a-sr.now():0
+;return E(()=>{let e=s>0?setTimeout(()=>r.value=a,s):void 0
+;return()=>clearTimeout(e)},[a]),s<=0?null:M(N,{bare:!n.value,small:!0,class:`entry-action`,onClick:()=>{n.value&&tf(t,`retract`,e.seq),n.value=!n.value
 },onBlur:()=>n.value=!1,children:R(n.value?`message.retractSure`:`message.retract`)})}
-var uf=48
-,df=e=>e.type===`linked`&&[`merged_from`,`forward_answered`,`reopens`].includes(e.relation)
-;async function ep(e,t){for(let n
- of new Set([``,t]))try{return await ni(e,n)}catch(e){if(!(e instanceof ct)||e.retryable)throw e}return null}
-async function tp(e,t){let n=[]
+var lf=48
+,uf=e=>e.type===`linked`&&[`merged_from`,`forward_answered`,`reopens`].includes(e.relation)
+;async function df(e,t){for(let n
+ of new Set([``,t]))try{return await an(e,n)}catch(e){if(!(e instanceof dr)||e.retryable)throw e}return null}
+async function ep(e,t){let n=[]
 ,r=new Set([e.session])
 ,i=[e]
 ;for(let{session:e,events:a}
 of i)for(let o
- of a.peek().filter(df)){if(r.has(o.linked_session)||r.size>uf)continue;let a=await ep(o.linked_session,t)
+ of a.peek().filter(uf)){if(r.has(o.linked_session)||r.size>lf)continue;let a=await df(o.linked_session,t)
 ,s=a?.events.peek().some(t=>t.type===`linked`&&t.relation===`merged_into`&&t.linked_session===e)
 ;(o.relation!==`merged_from`||s!==!1)&&(r.add(o.linked_session),n.push({link:o,model:a}),a&&i.push(a))
 }return n}
-var np=2e3
-,rp=e=>e.type===`message_redacted`||`masked`in e
-;function ip(e,t){let n=k([])
-,r=e.events.value.findLast(df)
-,i=r&&JSON.stringify(e.events.value.filter(rp))
-;return A(()=>{if(!r)return;let i=new ut(()=>tp(e,t))
+var tp=2e3
+,np=e=>e.type===`message_redacted`||`masked`in e
+;function rp(e,t){let n=o([])
+,r=e.events.value.findLast(uf)
+,i=r&&JSON.stringify(e.events.value.filter(np))
+;return E(()=>{if(!r)return;let i=new nt(()=>ep(e,t))
 ,a=i.data.subscribe(e=>{e&&(n.value=e)
 })
-,o=setTimeout(()=>!i.data.peek()?.some(({link:e})=>e.linked_session===r.linked_session)&&void i.load(),np)
+,o=setTimeout(()=>!i.data.peek()?.some(({link:e})=>e.linked_session===r.linked_session)&&void i.load(),tp)
 ;return i.load(),()=>{clearTimeout(o),a(),i.cancel()
 }},[e,t,r?.seq,i]),n}
-function ap({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:R(`linked.unreadable`)}];let n=R(`linked.${e.relation}`,{subject:x(t.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``)})
-;return cr(Y(t).peek().events,{model:t,describe:e=>e.type===`attachment_pending`?e.name??``:null}).filter(({kind:e})=>e!==`day`).map(e=>({...e,key:`${t.session}.${e.key}`,linked:{model:t,label:n}}))}
-var op=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
-,sp=e=>e?.kind===`line`&&op.includes(e.event.type)
-,cp=lt(async()=>(await S(async()=>{let{Card:e}=await import(`./cards-Card.js`)
+function ip({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:R(`linked.unreadable`)}];let n=R(`linked.${e.relation}`,{subject:d(t.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``)})
+;return ti(Y(t).peek().events,{model:t,describe:e=>e.type===`attachment_pending`?e.name??``:null}).filter(({kind:e})=>e!==`day`).map(e=>({...e,key:`${t.session}.${e.key}`,linked:{model:t,label:n}}))}
+var ap=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
+,op=e=>e?.kind===`line`&&ap.includes(e.event.type)
+,sp=tt(async()=>(await y(async()=>{let{Card:e}=await import(`./cards-Card.js`)
 ;return{Card:e}},__vite__mapDeps([10,1,2,3,4,5,11]),import.meta.url)).Card)
-;function lp({model:e,describe:t=dt,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
+;function cp({model:e,describe:t=ar,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
 ,{channel:u}=Y(e).value
-,d=ei(()=>C(()=>Y(e).value.events),[e])
-,f=ti((e,n)=>{let r=ul(e,n)
+,d=rt(()=>x(()=>Y(e).value.events),[e])
+,p=f((e,n)=>{let r=ul(e,n)
 ;return r===void 0?t(e,n):r},[t])
-,{data:p}=O(async()=>u?h(l):null,`${l} ${u}`)
-,m=p.value?.capabilities!=null&&!p.value.receipts
-,K=p.value?.kind===`email`
-,M=ip(e,s)
-,_=k(null)
-,v=tc(e)?t=>_.value={model:e,message:t}:void 0
-;return o(Q.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:m,hasSendDelay:K,onRedact:v},children:[o(et,{...c,model:e,events:d,Row:dp,fold:t=>function(e){let t=[]
+,{data:m}=w(async()=>u?K(l):null,`${l} ${u}`)
+,h=m.value?.capabilities!=null&&!m.value.receipts
+,g=m.value?.kind===`email`
+,_=rp(e,s)
+,v=o(null)
+,ee=tc(e)?t=>v.value={model:e,message:t}:void 0
+;return M($.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:h,hasSendDelay:g,onRedact:ee},children:[M(ni,{...c,model:e,events:d,Row:up,fold:t=>function(e){let t=[]
 ;for(let n
  of e){let r=t.at(-1)
-;sp(r)&&sp(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
+;op(r)&&op(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
 }return t}(function(e,t){let n=[]
 ;for(let r
  of e){let e=r.linked?.model??t
 ,i=n.findLast(({kind:e})=>e!==`new`)
 ,a=(i?.linked?.model??t)===e?i?.parts:void 0
-;cu(r)?a&&du(a,r.event,e)?a.push(r):n.push(uu(r.event,e)?{...r,parts:[r]}:r):n.push(r)
-}return n}(function(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`day`),...t.flatMap(ap)]
+;su(r)?a&&uu(a,r.event,e)?a.push(r):n.push(lu(r.event,e)?{...r,parts:[r]}:r):n.push(r)
+}return n}(function(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`day`),...t.flatMap(ip)]
 ,r=e=>{let t=n[e]
 ;return t?`event`in t?t.event.at:r(e+1):``}
 ,i=n.map((e,t)=>({row:e,at:r(t)})).sort((e,t)=>Date.parse(e.at)-Date.parse(t.at))
 ;return i.flatMap(({row:e,at:t},n)=>{let r=i[n-1]
-,a=!r||ee(r.at,t)!==0
+,a=!r||ie(r.at,t)!==0
 ,{linked:o}=e
 ,s=o&&!a&&r.row.linked?.model===o.model?{...e,linked:{...o,label:``}}:e
-;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}(t,M.value),e)),limit:up,describe:f,author:X,whisper:(e,t)=>nn(e.event,t),original:sr}),_.value&&o(ic,{..._.value,onClose:()=>_.value=null})]})}
-function up(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
+;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}(t,_.value),e)),limit:lp,describe:p,author:X,whisper:(e,t)=>ei(e.event,t),original:rr}),v.value&&M(ic,{...v.value,onClose:()=>v.value=null})]})}
+function lp(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
 ;if(t?.matches(`.email-card:not(.sent)`))return e.scrollTop+t.getBoundingClientRect().top-e.getBoundingClientRect().top-8}
-function dp(e){let{linked:t,parts:n}=e.row
-,{prefersText:r}=D(Q)
+function up(e){let{linked:t,parts:n}=e.row
+,{prefersText:r}=le($)
 ,{model:i}=t??e
-,a=n?o(cp,{...e,model:i,parts:n}):o(dd,{...e,model:i})
-;return t?o(`div`,{class:`linked-entry`,children:[t.label&&o(`p`,{class:`small-text soft`,children:t.label}),o(Q.Provider,{value:{prefersText:r},children:a})]}):a}
-function em({frame:e}){return e.template?R(`message.template`,{name:it(e.template)}):e.op===`resend`?R(`status.resend`):e.op===`retract`?R(`message.retract`):void 0}
-var tm=`system.sample`
-,nm=e(!1)
-,rm=e=>e.some(e=>e.type===`created`&&tm in e.data||e.type===`data`&&tm in e.set)
-,im=20
-,am=5
-,om=3
-,sm=200
-;function $(e){let t=e.flatMap(e=>e.type===`joined`&&e.party.role===`customer`?[e.party]:[])
-,n=dc(e).events.filter(T)
+,a=n?M(sp,{...e,model:i,parts:n}):M(ud,{...e,model:i})
+;return t?M(`div`,{class:`linked-entry`,children:[t.label&&M(`p`,{class:`small-text soft`,children:t.label}),M($.Provider,{value:{prefersText:r},children:a})]}):a}
+function dp({frame:e}){return e.template?R(`message.template`,{name:C(e.template)}):e.op===`resend`?R(`status.resend`):e.op===`retract`?R(`message.retract`):void 0}
+var em=`system.sample`
+,tm=h(!1)
+,nm=e=>e.some(e=>e.type===`created`&&em in e.data||e.type===`data`&&em in e.set)
+,rm=20
+,im=5
+,am=3
+,om=200
+;function sm(e){let t=e.flatMap(e=>e.type===`joined`&&e.party.role===`customer`?[e.party]:[])
+,n=dc(e).events.filter(A)
 ,r=n.filter(e=>t.some(({party:t})=>t===e.by))
-,i=nt(e)
+,i=st(e)
 ,a=r.find(e=>!(`answer`in e&&e.answer))??(i&&n[0])
 ,o=e.map(e=>e.type===`created`?e.data:e.type===`data`?e.set:void 0).find(e=>e?.[`customer.subject`])?.[`customer.subject`]??i?.[`import.subject`]??``
-,s=((a&&T(a))??``).slice(0,sm)
-;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:rm(e)}}
+,s=((a&&A(a))??``).slice(0,om)
+;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:nm(e)}}
 async function cm(e,t){let n=[]
 ;for(let r=0
 ,i=0
-;r<am&&t();r+=1){let t=await p(`GET /v1/sessions/{session}/events`,{path:{session:e},query:{from:i,limit:im,wait:0}})
-;if(n.push(...t.events),!t.more||$(n).text)break;i=t.next
-}return $(n)}
+;r<im&&t();r+=1){let t=await b(`GET /v1/sessions/{session}/events`,{path:{session:e},query:{from:i,limit:rm,wait:0}})
+;if(n.push(...t.events),!t.more||sm(n).text)break;i=t.next
+}return sm(n)}
 var lm=[]
-;function um(e,t){let n=(lm.length<om?Promise.resolve():lm.shift()??Promise.resolve()).then(()=>un(()=>cm(e,t))).catch(()=>null)
+;function um(e,t){let n=(lm.length<am?Promise.resolve():lm.shift()??Promise.resolve()).then(()=>at(()=>cm(e,t))).catch(()=>null)
 ;return lm.push(n),n}
-export{di as $,cs as A,to as B,h as C,ec as D,oc as E,es as F,V as G,io as H,uo as I,R as J,B as K,lo as L,os as M,W as N,ls as O,rs as P,li as Q,co as R,G as S,lc as T,ro as U,no as V,H as W,rn as X,L as Y,P as Z,ed as _,lp as a,ta as at,X as b,dd as c,oi as ct,sd as d,N as et,ad as f,nd as g,Z as h,nm as i,ea as it,as as j,ss as k,Q as l,td as m,$ as n,I as nt,em as o,ci as ot,ou as p,ra as q,rm as r,na as rt,ip as s,si as st,um as t,F as tt,ef as u,lu as v,uc as w,Y as x,iu as y,oo as z};
+export{di as $,cs as A,to as B,K as C,ec as D,oc as E,es as F,V as G,io as H,uo as I,R as J,B as K,lo as L,os as M,W as N,ls as O,rs as P,li as Q,co as R,G as S,lc as T,ro as U,no as V,H as W,ui as X,L as Y,P as Z,du as _,cp as a,ta as at,X as b,ud as c,ai as ct,od as d,ci as et,id as f,td as g,Q as h,tm as i,ea as it,as as j,ss as k,$ as l,ed as m,sm as n,I as nt,dp as o,si as ot,au as p,ra as q,nm as r,na as rt,rp as s,oi as st,um as t,F as tt,dd as u,cu as v,uc as w,Y as x,ru as y,oo as z};

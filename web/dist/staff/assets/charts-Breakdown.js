@@ -1,4 +1,4 @@
-import{D as e,T as o,a,c,d,h,l,n,s,u}from"./figures.js";import{t}from"./Chart.js";import{En as i}from"./shared.js";var f={action_outcomes:c,bot_lookups:s,bot_results:u}
+import{D as e,T as o,a,c,d,h,l,n,s,u}from"./figures.js";import{t}from"./Chart.js";import{yn as i}from"./shared.js";var f={action_outcomes:c,bot_lookups:s,bot_results:u}
 ,p=e=>e.reduce((e,o)=>e+o,0)
 ;function m(e,a){let c=a?e/a:null
 ;return{value:c,text:o(c,`ratio`)}}

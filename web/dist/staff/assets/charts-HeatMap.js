@@ -1,18 +1,18 @@
-import{C,En as t,S,c}from"./shared.js";import{C as l,D,E,S as s,a,i,p,y}from"./figures.js";import{r}from"./scales.js";var u=[1,2,3,4,5,6,7]
-,m=Array.from({length:24},(C,t)=>t)
-;function h({view:h,metrics:g}){let _=p(g,C.value.heat)
+import{a as e,b,y,yn as f}from"./shared.js";import{C,D,E,S,a,i,p,y as d}from"./figures.js";import{r}from"./scales.js";var u=[1,2,3,4,5,6,7]
+,m=Array.from({length:24},(e,b)=>b)
+;function h({view:h,metrics:g}){let _=p(g,b.value.heat)
 ,v=h.kind(_)
-,d=(h.data.weekdays?.rows??[]).flatMap(({weekday:C=0,hour:t=0,metrics:S})=>{let c=S[_]??null
-;return c===null||c===0&&v===`count`?[]:{weekday:C,hour:t,value:c}})
-,b=_===`service_level`
-,x=C=>b?1-C:C
-,[n]=[...d].sort((C,t)=>x(t.value)-x(C.value))
-,e=b?h.target:null
-,w=(C,S)=>{let l=d.find(t=>t.weekday===C&&t.hour===S)?.value
-;if(l===void 0||!n)return t(`td`,{class:`shade-0`},S);let E=c(l,e)
-;return t(`td`,{class:E||`shade-${e===null?r(x(l),x(n.value)):0}`,children:[s(l,v),E&&t(`span`,{class:`unseen`,children:[`, `,D(`target.missed`)]})]},S)}
-,T=n&&{value:s(n.value,v),day:E(n.weekday),hour:y(n.hour)}
-,o=[T&&D(b?`heat.low`:`heat.peak`,T),e&&D(`target.is`,{target:s(e,v)})]
-,f=g.map(C=>[C,D(`metric.${C}`)])
-;return t(a,{title:D(`heat.title`),definition:h.column(_).definition,note:o.filter(Boolean).join(` · `),controls:t(i,{label:D(`heat.metric`),value:_,options:f,onChange:C=>S({heat:C})}),children:t(`div`,{class:`scroller`,role:`group`,"aria-label":D(`heat.title`),tabIndex:0,children:t(`table`,{class:`heat-map`,children:[t(`thead`,{children:t(`tr`,{children:[t(`th`,{scope:`col`,children:t(`span`,{class:`unseen`,children:D(`heat.day`)})}),m.map(C=>t(`th`,{scope:`col`,children:l(C)},C))]})}),t(`tbody`,{children:u.map(C=>t(`tr`,{children:[t(`th`,{scope:`row`,children:E(C)}),m.map(t=>w(C,t))]},C))})]})})})}
+,n=(h.data.weekdays?.rows??[]).flatMap(({weekday:e=0,hour:b=0,metrics:y})=>{let f=y[_]??null
+;return f===null||f===0&&v===`count`?[]:{weekday:e,hour:b,value:f}})
+,t=_===`service_level`
+,x=e=>t?1-e:e
+,[s]=[...n].sort((e,b)=>x(b.value)-x(e.value))
+,l=t?h.target:null
+,w=(b,y)=>{let C=n.find(e=>e.weekday===b&&e.hour===y)?.value
+;if(C===void 0||!s)return f(`td`,{class:`shade-0`},y);let E=e(C,l)
+;return f(`td`,{class:E||`shade-${l===null?r(x(C),x(s.value)):0}`,children:[S(C,v),E&&f(`span`,{class:`unseen`,children:[`, `,D(`target.missed`)]})]},y)}
+,T=s&&{value:S(s.value,v),day:E(s.weekday),hour:d(s.hour)}
+,o=[T&&D(t?`heat.low`:`heat.peak`,T),l&&D(`target.is`,{target:S(l,v)})]
+,c=g.map(e=>[e,D(`metric.${e}`)])
+;return f(a,{title:D(`heat.title`),definition:h.column(_).definition,note:o.filter(Boolean).join(` · `),controls:f(i,{label:D(`heat.metric`),value:_,options:c,onChange:e=>y({heat:e})}),children:f(`div`,{class:`scroller`,role:`group`,"aria-label":D(`heat.title`),tabIndex:0,children:f(`table`,{class:`heat-map`,children:[f(`thead`,{children:f(`tr`,{children:[f(`th`,{scope:`col`,children:f(`span`,{class:`unseen`,children:D(`heat.day`)})}),m.map(e=>f(`th`,{scope:`col`,children:C(e)},e))]})}),f(`tbody`,{children:u.map(e=>f(`tr`,{children:[f(`th`,{scope:`row`,children:E(e)}),m.map(b=>w(e,b))]},e))})]})})})}
 export{h as HeatMap};

@@ -1,15 +1,15 @@
-import{Cn as i,En as s,Et as l,F as u,Ft as e,Ht as a,Jn as o,Mt as t,Pr as c,Qt as n,Rt as r,Tr as d,Tt as f,Wr as p,Xt as m,Zt as k,_n as O,_t as _,ai as U,ci as G,cn as b,fn as x,gt as S,ii as C,jt as W,ln,ni as I,pt as te,qr as F,ri as D,si,tn,vn as ie,wr as ae,xn as oe,yt as se,zr as ce}from"./shared.js";import{f as le,g,h,i as ue,l as de,r as et}from"./Fields.js";import{G as ct,S as nt,V as rt,Z as it,_ as at,a as A,f as ot,g as st,ot as j,rt as M,tt,ut}from"./words.js";import{i as lt,r as dt}from"./catalog.js";import{a as N,c as en}from"./Link.js";import{t as P}from"./Notice.js";import{C as re,D as nn,E,O as rn,S as an,T,_ as on,a as sn,b as cn,c as L,d as ee,f as un,g as dn,h as R,k as z,l as B,m as er,o as tr,p as nr,r as V,s as H,t as rr,u as ir,v,w,y}from"./templates.js";import{t as ar}from"./Tile.js";import{a as or,c as K,i as sr,l as cr,n as lr,o as ur,r as dr,s as ei,t as ti}from"./edit.js";import{t as q}from"./name.js";import{t as ni}from"./Fold.js";import{n as ri}from"./Prose.js";var ii={say:t,ask:n,queue:k,pass:ie,close:e,bot:W,set:O,wait:r,call:m,mail:tn}
+import{Br as i,D as a,Dr as c,Ft as u,Gt as e,Jt as t,Lr as o,Mr as s,Ot as n,Qr as l,Tt as r,Ut as d,Vn as f,Wt as p,Xr as m,Yr as A,Zr as k,_r as _,an as G,at as q,ct as b,dn as x,ei as ee,ft as te,gn as R,jt as ne,lt,mn as C,nn,ti as K,tn as z,un,vr as oe,vt as L,wt as se,yn as D,yt as O}from"./shared.js";import{f as ce,g,h,i as le,l as ue,r as de}from"./Fields.js";import{G as et,S as tt,V as nt,Z as rt,_ as it,a as at,f as ot,g as st,ot as j,rt as M,tt as N,ut}from"./words.js";import{i as re,r as ct}from"./catalog.js";import{a as P,c as dt}from"./Link.js";import{t as F}from"./Notice.js";import{A as I,C as en,D as tn,E,O as ie,S,T,_ as rn,a as an,b as on,c as B,d as sn,f as cn,g as ln,h as ae,k as dn,l as V,m as er,o as tr,p as H,r as U,s as W,t as nr,u as rr,v,w,y}from"./templates.js";import{t as ir}from"./Tile.js";import{a as ar,c as or,i as sr,l as cr,n as lr,o as ur,r as dr,s as ei,t as ti}from"./edit.js";import{t as J}from"./name.js";import{t as ni}from"./Fold.js";import{n as ri}from"./Prose.js";var ii={say:r,ask:e,queue:p,pass:x,close:n,bot:se,set:un,wait:ne,call:d,mail:t}
 ,ai=20
 ,oi=28
-,ne=7
+,si=7
 ,ci=22
 ,li=42
 ,ui=12
-,J=({label:e,onClick:t})=>s(`button`,{type:`button`,class:`flow-add`,"aria-label":e,title:e,onClick:t,children:s(b,{size:`small`})})
+,Y=({label:e,onClick:t})=>D(`button`,{type:`button`,class:`flow-add`,"aria-label":e,title:e,onClick:t,children:D(z,{size:`small`})})
 ;function di(e){let{steps:t}=e.flow
 ,{boxes:n,arrows:r,width:i,height:a}=function(e){let t=li
 ,n=[`M120 0v${t-1}`]
-,r=[...e,void 0].map((r,i)=>{let a=r?re(e,i):[]
+,r=[...e,void 0].map((r,i)=>{let a=r?en(e,i):[]
 ,o=r&&!(`next`in r)&&v(r)!==`queue`
 ,s=a.find(({kind:e})=>e===`next`&&o)
 ,c=a.filter(e=>e!==s)
@@ -18,7 +18,7 @@ import{Cn as i,En as s,Et as l,F as u,Ft as e,Ht as a,Jn as o,Mt as t,Pr as c,Qt
 ,d=s?li:ci
 ;return a.some(({to:e})=>e===i+1)&&n.push(`M120 ${t+u.height}v${d-1}`),t+=u.height+d,u})
 ,i=r.flatMap(e=>e.exits.flatMap(({from:t,to:n},i)=>{let[a,o]=[r[n],e.top+e.height-oi*(e.exits.length-i-.5)]
-;return a&&n!==t+1?[[o,a.top+ne+ai/2]]:[]}))
+;return a&&n!==t+1?[[o,a.top+si+ai/2]]:[]}))
 ,a=function(e){let t=[]
 ,n=[]
 ,r=e.map(([e,t],n)=>({index:n,low:Math.min(e,t),high:Math.max(e,t)}))
@@ -30,186 +30,188 @@ of r.sort((e,t)=>e.high-e.low-(t.high-t.low))){let r=t.findIndex(e=>e.every(([e,
 ,o=e=>258+ui*e
 ,s=i.map(([e,t],n)=>`M240 ${e}H${o(a[n]??0)}V${t}H242`)
 ;return{boxes:r,arrows:[...n,...s],width:o(Math.max(2,...a))+4,height:t-ci+1}}(t)
-;return s(`div`,{class:`admin-diagram`,dir:`ltr`,style:{width:`${i}px`,height:`${a}px`,"--box":`240px`},children:[s(`svg`,{width:i,height:a,"aria-hidden":`true`,children:[s(`marker`,{id:`arrow`,viewBox:`0 0 8 8`,refX:`7`,refY:`4`,markerWidth:`7`,markerHeight:`7`,orient:`auto`,children:s(`path`,{d:`M1 1l6 3-6 3`})}),r.map(e=>s(`path`,{d:e,"marker-end":`url(#arrow)`},e))]}),s(J,{label:z(`add.first`),onClick:()=>e.onAdd(an(t,-1))}),s(`ol`,{"aria-label":z(`diagram`),children:n.map((n,r)=>s(`li`,{class:n.step?T(t,r)?`after`:``:`flow-end`,style:{top:`${n.top}px`,height:`${n.height}px`},children:n.step?s(ea,{...e,...n,step:n.step,index:r}):z(`end`)},r))})]})}
-function ea({flow:e,step:t,index:n,exits:r,down:a,selected:o,reached:c,hasError:l,onSelect:u,onAdd:d}){let f=l(n)?i:ii[v(t)]
-,[p,m]=[n+1,R(e,t)]
-,k=`if`in t&&z(`if`,{condition:tr(e).get(String(t.if))??String(t.if)})
-;return s(G,{children:[s(`button`,{type:`button`,class:`flow-step`,"aria-current":n===o,onClick:()=>u(n),children:[s(`span`,{class:`row ${l(n)?`flow-error`:``}`,children:[s(f,{size:`small`}),s(`b`,{class:`grow cut`,children:`${p}. ${B(t)}`}),l(n)?s(`span`,{children:z(`hasError`)}):c===E(t)?s(`span`,{class:`flow-reached`,children:z(`reached`)}):T(e.steps,n)&&s(`span`,{class:`soft`,children:z(`afterChat`)})]}),k&&s(`span`,{class:`cut soft`,title:k,children:k}),s(`span`,{class:`cut`,dir:`auto`,title:m,children:m})]}),r.map(n=>s(`div`,{class:`flow-exit`,children:[s(`span`,{class:`grow cut`,children:H(t,n)}),` `,s(`span`,{class:`soft`,children:[`→ `,(t=>t<0?`?`:t===e.steps.length?z(`end`):t+1)(n.to)]}),n.kind!==`closed`&&s(J,{label:z(`add.branch`,{number:p,branch:H(t,n)}),onClick:()=>d(n)})]},`${n.kind} ${n.result}`)),a&&s(J,{label:z(`add.after`,{number:p}),onClick:()=>d(a)})]})}
-var Y=()=>rt(nt(`flow`))
-,X=e=>L(`key.${e}`)??ae(e)
-;function Z({select:e,instead:t}){let{errors:n,warnings:r}=I(h)
-;return e([...n,...r]).map(e=>s(`p`,{class:n.includes(e)?`error`:`warning`,children:[s(i,{size:`small`}),t??s(ri,{text:(e=>e.startsWith(`has no action`)?z(`noTarget`):_(e).replace(/`(\w+)`/g,(e,t)=>`“${L(`key.${t}`)??t}”`))(e.message),lang:S(e.message)})]},e.message))}
-function Q({index:e,step:t,name:n,isGroup:r,children:i}){let a=U()
+;return D(`div`,{class:`admin-diagram`,dir:`ltr`,style:{width:`${i}px`,height:`${a}px`,"--box":`240px`},children:[D(`svg`,{width:i,height:a,"aria-hidden":`true`,children:[D(`marker`,{id:`arrow`,viewBox:`0 0 8 8`,refX:`7`,refY:`4`,markerWidth:`7`,markerHeight:`7`,orient:`auto`,children:D(`path`,{d:`M1 1l6 3-6 3`})}),r.map(e=>D(`path`,{d:e,"marker-end":`url(#arrow)`},e))]}),D(Y,{label:I(`add.first`),onClick:()=>e.onAdd(S(t,-1))}),D(`ol`,{"aria-label":I(`diagram`),children:n.map((n,r)=>D(`li`,{class:n.step?T(t,r)?`after`:``:`flow-end`,style:{top:`${n.top}px`,height:`${n.height}px`},children:n.step?D(ea,{...e,...n,step:n.step,index:r}):I(`end`)},r))})]})}
+function ea({flow:e,step:t,index:n,exits:r,down:i,selected:a,reached:o,unreachable:s,hasError:c,onSelect:l,onAdd:u}){let d=c(n)?R:ii[v(t)]
+,[f,p]=[n+1,ae(e,t)]
+,m=`if`in t&&I(`if`,{condition:tr(e).get(String(t.if))??String(t.if)})
+;return D(K,{children:[D(`button`,{type:`button`,class:`flow-step`,"aria-current":n===a,onClick:()=>l(n),children:[D(`span`,{class:`row ${c(n)?`flow-error`:``}`,children:[D(d,{size:`small`}),D(`b`,{class:`grow cut`,children:`${f}. ${V(t)}`}),c(n)?D(`span`,{children:I(`hasError`)}):s.includes(n)?D(`span`,{class:`flow-unreachable`,children:I(`unreachable`)}):o===E(t)?D(`span`,{class:`flow-reached`,children:I(`reached`)}):T(e.steps,n)&&D(`span`,{class:`soft`,children:I(`afterChat`)})]}),m&&D(`span`,{class:`cut soft`,title:m,children:m}),D(`span`,{class:`cut`,dir:`auto`,title:p,children:p})]}),r.map(n=>D(`div`,{class:`flow-exit`,children:[D(`span`,{class:`grow cut`,children:W(t,n)}),` `,D(`span`,{class:`soft`,children:[`→ `,(t=>t<0?`?`:t===e.steps.length?I(`end`):t+1)(n.to)]}),n.kind!==`closed`&&D(Y,{label:I(`add.branch`,{number:f,branch:W(t,n)}),onClick:()=>u(n)})]},`${n.kind} ${n.result}`)),i&&D(Y,{label:I(`add.after`,{number:f}),onClick:()=>u(i)})]})}
+var X=()=>nt(tt(`flow`))
+,Z=e=>B(`key.${e}`)??_(e)
+;function ta({select:e,instead:t}){let{errors:n,warnings:r}=A(h)
+;return e([...n,...r]).map(e=>D(`p`,{class:n.includes(e)?`error`:`warning`,children:[D(R,{size:`small`}),t??D(ri,{text:(e=>e.startsWith(`has no action`)?I(`noTarget`):lt(e).replace(/`(\w+)`/g,(e,t)=>`“${B(`key.${t}`)??t}”`))(e.message),lang:b(e.message)})]},e.message))}
+function Q({index:e,step:t,name:n,isGroup:r,children:i}){let a=l()
 ,o=t=>g(t,[String(e+1),n],!0)
-,c=o(I(h).errors).length>0
-,[l,u]=[{"aria-describedby":`${a}-notes`},L(`help.${n}`)]
-;return s(`div`,{class:`admin-field wide`,...r&&{role:`group`,"aria-labelledby":`${a}-label`,...l},children:[r?s(`span`,{id:`${a}-label`,children:X(n)}):s(`label`,{for:a,children:X(n)}),s(`div`,{children:[i({id:a,...l,"aria-invalid":c||void 0}),s(`div`,{id:`${a}-notes`,class:`admin-notes`,children:[s(Z,{select:o,instead:t[n]===``?z(`required`):void 0}),u&&s(`p`,{children:u})]})]})]})}
-var ta={save:`customer.`,set:`system.`,keep:`system.`}
-,na=/^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/
-,ra=(e,t)=>tt(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[t(e),n])):t(String(e))
-;function ia(e){let{flow:t,index:n,step:r,name:i,onChange:a}=e
-,[o,c]=[ct(Y(),[i]),[String(n+1),i]]
-,[l=``,u,d]=[ta[i],r[i],ir(t.steps)]
-,f=e=>e.startsWith(l)&&p(e.slice(l.length))===e?e.slice(l.length):e
-,p=e=>na.test(e)&&(i!==`save`||e.includes(`.`))?e:l+e
-,m=u===void 0?void 0:ee(l?ra(u,f):u,t.steps)
-,k=e=>{let t=j(r,i,e===void 0?void 0:un(l?ra(e,p):e,[...d]))
+,s=o(A(h).errors).length>0
+,[c,u]=[{"aria-describedby":`${a}-notes`},B(`help.${n}`)]
+;return D(`div`,{class:`admin-field wide`,...r&&{role:`group`,"aria-labelledby":`${a}-label`,...c},children:[r?D(`span`,{id:`${a}-label`,children:Z(n)}):D(`label`,{for:a,children:Z(n)}),D(`div`,{children:[i({id:a,...c,"aria-invalid":s||void 0}),D(`div`,{id:`${a}-notes`,class:`admin-notes`,children:[D(ta,{select:o,instead:t[n]===``?I(`required`):void 0}),u&&D(`p`,{children:u})]})]})]})}
+var na={save:`customer.`,set:`system.`,keep:`system.`}
+,ra=/^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/
+,ia=(e,t)=>N(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[t(e),n])):t(String(e))
+;function aa(e){let{flow:t,index:n,step:r,name:i,onChange:a}=e
+,[o,s]=[et(X(),[i]),[String(n+1),i]]
+,[c=``,l,u]=[na[i],r[i],rr(t.steps)]
+,d=e=>e.startsWith(c)&&f(e.slice(c.length))===e?e.slice(c.length):e
+,f=e=>ra.test(e)&&(i!==`save`||e.includes(`.`))?e:c+e
+,p=l===void 0?void 0:sn(c?ia(l,d):l,t.steps)
+,m=e=>{let t=j(r,i,e===void 0?void 0:cn(c?ia(e,f):e,[...u]))
 ,n=v(r)
 ;a(v(t)===n?t:{...t,[n]:n===`set`?{}:``})
 }
-,O=e=>{let t=(t=``)=>`${String(t).trimEnd()} ${e}`.trimStart()
-;k(tt(m)?Object.fromEntries(Object.entries(m).map(([e,n])=>[e,t(n)])):t(m))
+,A=e=>{let t=(t=``)=>`${String(t).trimEnd()} ${e}`.trimStart()
+;m(N(p)?Object.fromEntries(Object.entries(p).map(([e,n])=>[e,t(n)])):t(p))
 }
-,_=X(i)
-;return s(Q,{...e,isGroup:!ue(o,c),children:e=>s(`div`,{class:`admin-rows flow-control`,children:[s(et,{schema:o,path:c,value:m,base:void 0,label:_,required:i===v(r),input:e,onChange:k}),(o[`x-kind`]===`localized`||i===`mail`)&&s(`select`,{class:`field fit quiet`,"aria-label":z(`placeholder.label`,{label:_}),value:``,onChange:({currentTarget:e})=>O(e.value),children:[s(`option`,{value:``,children:z(`placeholder`)}),[...d.keys()].map(e=>s(`option`,{children:e},e))]})]})})}
+,k=Z(i)
+;return D(Q,{...e,isGroup:!le(o,s),children:e=>D(`div`,{class:`admin-rows flow-control`,children:[D(de,{schema:o,path:s,value:p,base:void 0,label:k,required:i===v(r),input:e,onChange:m}),(o[`x-kind`]===`localized`||i===`mail`)&&D(`select`,{class:`field fit quiet`,"aria-label":I(`placeholder.label`,{label:k}),value:``,onChange:({currentTarget:e})=>A(e.value),children:[D(`option`,{value:``,children:I(`placeholder`)}),[...u.keys()].map(e=>D(`option`,{children:e},e))]})]})})}
 var $=`?`
-;function aa(e){let{flow:t,step:n,onChange:r}=e
-,[i,a]=[tr(t),String(n.if??``)]
-,o=F(!1)
-,c=o.value||a!==``&&!i.has(a)
-,l=(e,t)=>{o.value=t,r(j(n,`if`,e||void 0))
+;function oa(e){let{flow:t,step:n,onChange:r}=e
+,[a,o]=[tr(t),String(n.if??``)]
+,s=i(!1)
+,c=s.value||o!==``&&!a.has(o)
+,l=(e,t)=>{s.value=t,r(j(n,`if`,e||void 0))
 }
-;return s(Q,{...e,name:`if`,children:e=>s(`div`,{class:`admin-rows`,children:[s(`select`,{...e,class:`field`,value:c?$:a,onChange:({currentTarget:{value:e}})=>l(e===$?a:e,e===$),children:[s(`option`,{value:``,children:z(`if.always`)}),[...i].map(([e,t])=>s(`option`,{value:e,children:z(`if`,{condition:t})},e)),s(`option`,{value:$,children:z(`if.custom`)})]}),c&&s(`input`,{class:`field`,"aria-label":z(`if.custom`),spellcheck:!1,value:a,onInput:({currentTarget:e})=>l(e.value,!0)})]})})}
-var oa=20
-,sa=40
-,ca=e=>e.length>sa?`${e.slice(0,sa)}…`:e
-;function la({flow:e,index:t,step:n,result:r,onChange:i}){let{steps:a}=e
-,o=r===void 0?n.next:it(n.on,r)
-,c=rn(a,t)
-,l=r===void 0?H(n,an(a,t)):nr(n,r)
-,u=cn(n)?`jump.askAgain`:t+1<a.length?`jump.below`:`end`
-;return s(`label`,{class:`flow-jump`,children:[s(`span`,{dir:`auto`,children:l}),s(`select`,{class:`field`,value:String(o??``),onChange:({currentTarget:e})=>i(cr(n,r,e.value||void 0)),children:[s(`option`,{value:``,children:z(r===void 0?u:`jump.none`)}),o!==void 0&&!c.includes(w(a,o))&&s(`option`,{children:String(o)}),c.map(t=>{let n=a[t]??{}
-;return s(`option`,{value:E(n),children:[`${t+1}. ${B(n)}`,ca(R(e,n))].filter(Boolean).join(`: `)},t)})]})]})}
-function ua(e){let{step:t}=e
-,n=F(``)
-,r=F([])
-,i=new Set([...y(t),...nn(t),...r.value])
-,a=()=>{r.value=[...r.value,n.value.trim()].filter(Boolean),n.value=``
+;return D(Q,{...e,name:`if`,children:e=>D(`div`,{class:`admin-rows`,children:[D(`select`,{...e,class:`field`,value:c?$:o,onChange:({currentTarget:{value:e}})=>l(e===$?o:e,e===$),children:[D(`option`,{value:``,children:I(`if.always`)}),[...a].map(([e,t])=>D(`option`,{value:e,children:I(`if`,{condition:t})},e)),D(`option`,{value:$,children:I(`if.custom`)})]}),c&&D(`input`,{class:`field`,"aria-label":I(`if.custom`),spellcheck:!1,value:o,onInput:({currentTarget:e})=>l(e.value,!0)})]})})}
+var sa=20
+,ca=40
+,la=e=>e.length>ca?`${e.slice(0,ca)}…`:e
+;function ua({flow:e,index:t,step:n,result:r,onChange:i}){let{steps:a}=e
+,o=r===void 0?n.next:rt(n.on,r)
+,s=ie(a,t)
+,c=r===void 0?W(n,S(a,t)):H(n,r)
+,l=on(n)?`jump.askAgain`:t+1<a.length?`jump.below`:`end`
+;return D(`label`,{class:`flow-jump`,children:[D(`span`,{dir:`auto`,children:c}),D(`select`,{class:`field`,value:String(o??``),onChange:({currentTarget:e})=>i(cr(n,r,e.value||void 0)),children:[D(`option`,{value:``,children:I(r===void 0?l:`jump.none`)}),o!==void 0&&!s.includes(w(a,o))&&D(`option`,{children:String(o)}),s.map(t=>{let n=a[t]??{}
+;return D(`option`,{value:E(n),children:[`${t+1}. ${V(n)}`,la(ae(e,n))].filter(Boolean).join(`: `)},t)})]})]})}
+function da(e){let{step:t}=e
+,n=i(``)
+,r=i([])
+,a=new Set([...y(t),...tn(t),...r.value])
+,o=()=>{r.value=[...r.value,n.value.trim()].filter(Boolean),n.value=``
 }
-;return s(Q,{...e,name:`next`,isGroup:!0,children:()=>s(`div`,{class:`admin-rows`,children:[[...i].map(t=>s(la,{...e,result:t},t)),s(la,{...e}),v(t)===`bot`&&s(`div`,{class:`flow-custom`,children:[s(`label`,{class:`labelled grow`,children:[s(`span`,{class:`soft`,children:z(`jump.custom`)}),s(`input`,{class:`field`,value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:({key:e})=>e===`Enter`&&a()})]}),s(f,{icon:b,iconLabel:z(`jump.add`),onClick:a})]})]})})}
-function da(e){let{step:t,onChange:n}=e
-,r=y(t).map(e=>({text:e,target:it(t.on,e)}))
-,i=F(r)
-,a=M(K(t,i.value),t)?i.value:r
-,o=e=>{i.value=e,n(K(t,e))
+;return D(Q,{...e,name:`next`,isGroup:!0,children:()=>D(`div`,{class:`admin-rows`,children:[[...a].map(t=>D(ua,{...e,result:t},t)),D(ua,{...e}),v(t)===`bot`&&D(`div`,{class:`flow-custom`,children:[D(`label`,{class:`labelled grow`,children:[D(`span`,{class:`soft`,children:I(`jump.custom`)}),D(`input`,{class:`field`,value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:({key:e})=>e===`Enter`&&o()})]}),D(L,{icon:z,iconLabel:I(`jump.add`),onClick:o})]})]})})}
+function eo(e){let{step:t,onChange:n}=e
+,r=y(t).map(e=>({text:e,target:rt(t.on,e)}))
+,a=i(r)
+,o=M(or(t,a.value),t)?a.value:r
+,s=e=>{a.value=e,n(or(t,e))
 }
-,c=a.at(-1)?.text===``||a.length>=oa?a:[...a,{text:``}]
-;return s(Q,{...e,name:`choices`,isGroup:!0,children:()=>s(`div`,{class:`admin-rows`,children:c.map((e,t)=>s(`div`,{class:`row`,children:[s(`input`,{class:`field`,dir:`auto`,"aria-label":z(`answer`,{number:t+1}),placeholder:z(`answer.new`),value:e.text,onInput:({currentTarget:n})=>o(a.toSpliced(t,1,{...e,text:n.value}))}),e.text&&s(le,{label:e.text,onRemove:()=>o(a.toSpliced(t,1))})]},t))})})}
-var eo=[`choices`,`expect`,`save`,`announce`,`add_tags`,`send`,`keep`,`subject`]
-,to=[`step`,`if`,`on`,`next`]
-;function no({flow:e,index:t,onChange:n}){let{steps:r}=e
-,i=r[t]??{}
-,a=F(i).value
-,[o,c]=[v(i),function(e){return[Y().anyOf?.find(({title:t})=>t===v(e)),Y()].flatMap(e=>e?.[`x-order`]??[]).filter(t=>!to.includes(t)&&(t in e||!(t===`within`&&nn(e).length===0||t===`expect`&&y(e).length>0)))}(i)]
-,l={flow:e,index:t,step:i,onChange:e=>n(r.with(t,e))}
-,u=c.filter(e=>e===o||eo.includes(e)||e in a)
-,d=e=>e===`choices`?s(da,{...l},e):s(ia,{...l,name:e},e)
-,p=({key:e=``})=>{let[n,r=``]=e.split(`.`)
+,c=o.at(-1)?.text===``||o.length>=sa?o:[...o,{text:``}]
+;return D(Q,{...e,name:`choices`,isGroup:!0,children:()=>D(`div`,{class:`admin-rows`,children:c.map((e,t)=>D(`div`,{class:`row`,children:[D(`input`,{class:`field`,dir:`auto`,"aria-label":I(`answer`,{number:t+1}),placeholder:I(`answer.new`),value:e.text,onInput:({currentTarget:n})=>s(o.toSpliced(t,1,{...e,text:n.value}))}),e.text&&D(ce,{label:e.text,onRemove:()=>s(o.toSpliced(t,1))})]},t))})})}
+var to=[`choices`,`expect`,`save`,`announce`,`add_tags`,`send`,`keep`,`subject`]
+,no=[`step`,`if`,`on`,`next`]
+;function ro({flow:e,index:t,onChange:n}){let{steps:r}=e
+,a=r[t]??{}
+,o=i(a).value
+,[s,c]=[v(a),function(e){return[X().anyOf?.find(({title:t})=>t===v(e)),X()].flatMap(e=>e?.[`x-order`]??[]).filter(t=>!no.includes(t)&&(t in e||!(t===`within`&&tn(e).length===0||t===`expect`&&y(e).length>0)))}(a)]
+,l={flow:e,index:t,step:a,onChange:e=>n(r.with(t,e))}
+,u=c.filter(e=>e===s||to.includes(e)||e in o)
+,d=e=>e===`choices`?D(eo,{...l},e):D(aa,{...l,name:e},e)
+,f=({key:e=``})=>{let[n,r=``]=e.split(`.`)
 ;return n===String(t+1)&&![...c,`if`,`next`].includes(r)}
-,m=e=>({disabled:!r[e]||[i,r[e]].some(e=>E(e)===`closed`),onClick:()=>n(r.toSpliced(t,1).toSpliced(e,0,i),e)})
-;return s(G,{children:[s(`div`,{class:`row flow-head`,children:[s(`h2`,{id:`flow-step-title`,class:`grow`,tabIndex:-1,children:`${t+1}. ${B(i)}`}),s(f,{bare:!0,small:!0,icon:oe,iconLabel:z(`moveUp`),...m(t-1)}),s(f,{bare:!0,small:!0,icon:oe,class:`flow-down`,iconLabel:z(`moveDown`),...m(t+1)}),s(f,{bare:!0,small:!0,disabled:r.length===1,onClick:()=>n(or(r,t),Math.max(0,t-1)),children:z(`remove`)})]}),s(`div`,{class:`admin-notes`,children:s(Z,{select:e=>e.filter(p)})}),s(`div`,{class:`admin-fields`,children:[u.map(d),s(aa,{...l,onChange:`if`in i?l.onChange:e=>n(ei(r.with(t,e),t))}),o!==`close`&&s(ua,{...l}),s(ni,{title:z(`more`),reveal:!1,children:[c.filter(e=>!u.includes(e)).map(d),E(i)!==`closed`&&s(ro,{flow:e,index:t,onChange:n})]})]})]})}
-function ro({flow:{steps:e},index:t,onChange:n}){let r=F(E(e[t]))
-,i=n=>n!==``&&n!==`closed`&&[-1,t].includes(w(e,n))
-,a=a=>{r.value=a,i(q(`flow`,a))&&n(ur(e,t,q(`flow`,a)))
+,p=e=>({disabled:!r[e]||[a,r[e]].some(e=>E(e)===`closed`),onClick:()=>n(r.toSpliced(t,1).toSpliced(e,0,a),e)})
+;return D(K,{children:[D(`div`,{class:`row flow-head`,children:[D(`h2`,{id:`flow-step-title`,class:`grow`,tabIndex:-1,children:`${t+1}. ${V(a)}`}),D(L,{bare:!0,small:!0,icon:C,iconLabel:I(`moveUp`),...p(t-1)}),D(L,{bare:!0,small:!0,icon:C,class:`flow-down`,iconLabel:I(`moveDown`),...p(t+1)}),D(L,{bare:!0,small:!0,disabled:r.length===1,onClick:()=>n(ar(r,t),Math.max(0,t-1)),children:I(`remove`)})]}),D(`div`,{class:`admin-notes`,children:D(ta,{select:e=>e.filter(f)})}),D(`div`,{class:`admin-fields`,children:[u.map(d),D(oa,{...l,onChange:`if`in a?l.onChange:e=>n(ei(r.with(t,e),t))}),s!==`close`&&D(da,{...l}),D(ni,{title:I(`more`),reveal:!1,children:[c.filter(e=>!u.includes(e)).map(d),E(a)!==`closed`&&D(io,{flow:e,index:t,onChange:n})]})]})]})}
+function io({flow:{steps:e},index:t,onChange:n}){let r=i(E(e[t]))
+,a=n=>n!==``&&n!==`closed`&&[-1,t].includes(w(e,n))
+,o=i=>{r.value=i,a(J(`flow`,i))&&n(ur(e,t,J(`flow`,i)))
 }
-,o=i(q(`flow`,r.value))?void 0:z(`nameTaken`)
-;return s(l,{label:z(`key.step`),value:r.value,error:o,onInput:({currentTarget:e})=>a(e.value)})}
-function io({flow:e,selected:t,reached:n,onChange:r}){let{steps:i}=e
-,{errors:a}=I(h)
-,o=F(null)
-,c=F(0)
-,[l,u]=[Math.min(t.value,i.length-1),o.value]
-;C(()=>{c.value!==0&&(document.querySelector(`.flow-step[aria-current=true]`)?.scrollIntoView({block:`nearest`}),document.getElementById(`flow-step-title`)?.focus())
+,s=a(J(`flow`,r.value))?void 0:I(`nameTaken`)
+;return D(O,{label:I(`key.step`),value:r.value,error:s,onInput:({currentTarget:e})=>o(e.value)})}
+function ao({flow:e,selected:t,reached:n,onChange:r}){let{steps:a}=e
+,{errors:o}=A(h)
+,s=i(null)
+,c=i(0)
+,[l,u]=[Math.min(t.value,a.length-1),s.value]
+;k(()=>{c.value!==0&&(document.querySelector(`.flow-step[aria-current=true]`)?.scrollIntoView({block:`nearest`}),document.getElementById(`flow-step-title`)?.focus())
 },[c.value]);
 let d=e=>{t.value=e,c.value+=1
 }
-,p=(e,t)=>{r(e,t!==void 0),t!==void 0&&d(t)
+,f=(e,t)=>{r(e,t!==void 0),t!==void 0&&d(t)
 }
-,m=u===`closed`||u!==null&&T(i,u.from)
-,k=(e,t)=>{let n=e===`closed`?{...t,step:on}:sr(i,t)
-,r=e===`closed`?[...i,n]:dr(i,e,n,V(m))
-,a=w(r,E(n))
-;o.value=null;
-let s=v(n)===`pass`?lr(r,a,V(m)):ei(r,a)
-;p(ti(s,a,V(m)),a)
+,p=u===`closed`||u!==null&&T(a,u.from)
+,m=(e,t)=>{let n=e===`closed`?{...t,step:rn}:sr(a,t)
+,r=e===`closed`?[...a,n]:dr(a,e,n,U(p))
+,i=w(r,E(n))
+;s.value=null;
+let o=v(n)===`pass`?lr(r,i,U(p)):ei(r,i)
+;f(ti(o,i,U(p)),i)
 }
-;return s(G,{children:[s(`div`,{class:`flow-picture`,children:[s(di,{flow:e,selected:l,reached:n,hasError:e=>g(a,[String(e+1)],!0).length>0,onSelect:d,onAdd:e=>o.value=e}),w(i,`closed`)<0&&s(f,{small:!0,bare:!0,icon:b,onClick:()=>o.value=`closed`,children:z(`add.afterChat`)})]}),s(`section`,{class:`flow-form`,"aria-labelledby":`flow-step-title`,children:s(no,{flow:e,index:l,onChange:p},`${c.value} ${l}`)}),u&&s(se,{title:z(`add`),onClose:()=>o.value=null,children:s(`div`,{class:`admin-choice-tiles`,children:dn.filter(e=>!m||![`bot`,`close`].includes(e)).map(t=>{let n=sn(t,e)
-,r=!n&&L(`needs.${t}`)||z(`action.${t}.detail`)
-;return s(ar,{icon:ii[t],title:z(`action.${t}`),detail:r,onSelect:n&&(()=>k(u,n))},t)})})})]})}
-function ao({text:e,onChange:t}){let{errors:n,warnings:r}=I(h)
-,i=D(null)
+,_=e.catalog(`service`).map(({values:e})=>String(e.wake_step??``))
+,G=dn(a,_)
+;return D(K,{children:[D(`div`,{class:`flow-picture`,children:[G.length>0&&D(F,{kind:`warning`,children:I(`unreachable.about`,{count:G.length,numbers:G.map(e=>e+1).join(`, `)})}),D(di,{flow:e,selected:l,reached:n,unreachable:G,hasError:e=>g(o,[String(e+1)],!0).length>0,onSelect:d,onAdd:e=>s.value=e}),w(a,`closed`)<0&&D(L,{small:!0,bare:!0,icon:z,onClick:()=>s.value=`closed`,children:I(`add.afterChat`)})]}),D(`section`,{class:`flow-form`,"aria-labelledby":`flow-step-title`,children:D(ro,{flow:e,index:l,onChange:f},`${c.value} ${l}`)}),u&&D(te,{title:I(`add`),onClose:()=>s.value=null,children:D(`div`,{class:`admin-choice-tiles`,children:ln.filter(e=>!p||![`bot`,`close`].includes(e)).map(t=>{let n=an(t,e)
+,r=!n&&B(`needs.${t}`)||I(`action.${t}.detail`)
+;return D(ir,{icon:ii[t],title:I(`action.${t}`),detail:r,onSelect:n&&(()=>m(u,n))},t)})})})]})}
+function oo({text:e,onChange:t}){let{errors:n,warnings:r}=A(h)
+,i=m(null)
 ,a=e.split(`
 `)
 ,o=e=>{let t=a.slice(0,e-1).reduce((e,t)=>e+t.length+1,0)
 ;i.current?.focus({preventScroll:!0}),i.current?.setSelectionRange(t,t+(a[e-1]?.length??0)),i.current?.previousElementSibling?.children[e-1]?.scrollIntoView({block:`nearest`})
 }
-,c=[...n,...r]
-,l=e=>e?n.includes(e)?`error`:`warning`:``
-;return s(`div`,{class:`flow-wide`,children:[s(`div`,{class:`editor`,dir:`ltr`,children:[s(`div`,{class:`numbers`,"aria-hidden":`true`,children:a.map((e,t)=>s(`div`,{class:l(c.find(({line:e})=>e===t+1)),children:t+1},t))}),s(`textarea`,{ref:i,"aria-label":z(`text`),"aria-describedby":`flow-findings`,"aria-invalid":n.length>0||void 0,wrap:`off`,spellcheck:!1,autocapitalize:`off`,rows:a.length+1,value:e,onInput:({currentTarget:e})=>t(e.value)})]}),s(`div`,{id:`flow-findings`,class:`admin-notes`,children:c.map((e,t)=>s(`p`,{class:l(e),children:[e.line!==void 0&&s(`button`,{type:`button`,onClick:()=>o(e.line??1),children:z(`line`,{line:e.line})}),s(`span`,{lang:S(e.message),children:d(_(e.message))})]},t))})]})}
-var oo=e=>t=>{t.preventDefault();
+,s=[...n,...r]
+,c=e=>e?n.includes(e)?`error`:`warning`:``
+;return D(`div`,{class:`flow-wide`,children:[D(`div`,{class:`editor`,dir:`ltr`,children:[D(`div`,{class:`numbers`,"aria-hidden":`true`,children:a.map((e,t)=>D(`div`,{class:c(s.find(({line:e})=>e===t+1)),children:t+1},t))}),D(`textarea`,{ref:i,"aria-label":I(`text`),"aria-describedby":`flow-findings`,"aria-invalid":n.length>0||void 0,wrap:`off`,spellcheck:!1,autocapitalize:`off`,rows:a.length+1,value:e,onInput:({currentTarget:e})=>t(e.value)})]}),D(`div`,{id:`flow-findings`,class:`admin-notes`,children:s.map((e,t)=>D(`p`,{class:c(e),children:[e.line!==void 0&&D(`button`,{type:`button`,onClick:()=>o(e.line??1),children:I(`line`,{line:e.line})}),D(`span`,{lang:b(e.message),children:oe(lt(e.message))})]},t))})]})}
+var so=e=>t=>{t.preventDefault();
 let n=t.currentTarget
 ,r=[...new FormData(n)].map(([e,t])=>[e,String(t).trim()])
 ;e(Object.fromEntries(r.filter(([,e])=>e)),n)
 }
-;function so({catalog:e,onStart:t}){let n=e(`service`).map(({name:e,title:t})=>({value:e,label:t}))
-,r=[...new Set([p.value.slice(0,2),...ce])]
-;return n.length===0?s(`p`,{class:`soft`,children:z(`needs.service`)}):s(`form`,{class:`admin-rows`,onSubmit:oo(({service:e,unstaffed:n,signedIn:r,...i})=>t({service:e,unstaffed:!!n,begin:r?{...i,identity:`trial`}:i})),children:[s(`p`,{class:`soft`,children:z(`trial.help`)}),s(f,{type:`submit`,children:z(`trial.start`)}),s(`details`,{children:[s(`summary`,{children:z(`trial.circumstances`)}),s(`div`,{class:`admin-rows`,children:[n.length>1&&s(l,{name:`service`,label:z(`trial.service`),choices:n,emptyLabel:z(`trial.anyService`)}),s(l,{name:`at`,type:`datetime-local`,label:z(`trial.at`),defaultValue:function(){let e=new Date
+;function co({catalog:e,onStart:t}){let n=e(`service`).map(({name:e,title:t})=>({value:e,label:t}))
+,r=[...new Set([o.value.slice(0,2),...s])]
+;return n.length===0?D(`p`,{class:`soft`,children:I(`needs.service`)}):D(`form`,{class:`admin-rows`,onSubmit:so(({service:e,unstaffed:n,signedIn:r,...i})=>t({service:e,unstaffed:!!n,begin:r?{...i,identity:`trial`}:i})),children:[D(`p`,{class:`soft`,children:I(`trial.help`)}),D(L,{type:`submit`,children:I(`trial.start`)}),D(`details`,{children:[D(`summary`,{children:I(`trial.circumstances`)}),D(`div`,{class:`admin-rows`,children:[n.length>1&&D(O,{name:`service`,label:I(`trial.service`),choices:n,emptyLabel:I(`trial.anyService`)}),D(O,{name:`at`,type:`datetime-local`,label:I(`trial.at`),defaultValue:function(){let e=new Date
 ;for(;e.getUTCDay()%6==0;)e.setUTCDate(e.getUTCDate()+1);
-return`${e.toISOString().slice(0,10)}T12:00`}()}),s(l,{name:`customer`,label:z(`var.nick`),defaultValue:`Maria`}),s(l,{name:`contact.email`,label:z(`var.contact.email`)}),s(l,{name:`customer.language`,label:z(`trial.language`),choices:r.map(e=>({value:e,label:c(e)}))}),[`signedIn`,`unstaffed`].map(e=>s(`label`,{class:`admin-check`,children:[s(`input`,{type:`checkbox`,name:e}),z(`trial.${e}`)]},e))]})]})]})}
-function co({trial:{entries:e,possible:t,expected_values:n},onAct:r}){let i=t.includes(`say`)
+return`${e.toISOString().slice(0,10)}T12:00`}()}),D(O,{name:`customer`,label:I(`var.nick`),defaultValue:`Maria`}),D(O,{name:`contact.email`,label:I(`var.contact.email`)}),D(O,{name:`customer.language`,label:I(`trial.language`),choices:r.map(e=>({value:e,label:c(e)}))}),[`signedIn`,`unstaffed`].map(e=>D(`label`,{class:`admin-check`,children:[D(`input`,{type:`checkbox`,name:e}),I(`trial.${e}`)]},e))]})]})]})}
+function lo({trial:{entries:e,possible:t,expected_values:n},onAct:r}){let i=t.includes(`say`)
 ,a=e.findLast(({kind:e,choices:t})=>t.length>0||e!==`message`)
-,o=e=>oo((t,n)=>{let i=e(t)
+,o=e=>so((t,n)=>{let i=e(t)
 ;i&&r(i),n.reset()
 })
-,c=[`solved`,`agent`,`failed`].map(e=>({value:e,label:nr({},e)}))
-;return s(G,{children:[s(`div`,{class:`row wrap flow-answers`,children:i&&a?.choices.map(e=>s(f,{small:!0,onClick:()=>r({kind:`say`,text:e}),children:e},e))}),t.includes(`bot`)&&s(`form`,{class:`admin-rows`,onSubmit:o(({text:e,result:t})=>({kind:`bot`,text:e,result:t})),children:[s(l,{name:`text`,label:z(`trial.botText`),autocomplete:`off`}),s(l,{name:`result`,label:z(`trial.botResult`),choices:c,emptyLabel:z(`trial.botContinues`)}),s(f,{type:`submit`,small:!0,children:z(`trial.bot`)})]}),t.includes(`respond`)&&s(`form`,{class:`admin-rows`,onSubmit:o(e=>({kind:`respond`,values:e})),children:[n.map(e=>s(l,{name:e,label:er(e),autocomplete:`off`},e)),s(f,{type:`submit`,small:!0,children:z(`trial.respond`)})]}),s(`form`,{class:`row flow-composer`,onSubmit:o(({text:e})=>e&&i?{kind:`say`,text:e}:void 0),children:[s(`input`,{name:`text`,class:`field`,dir:`auto`,autocomplete:`off`,maxLength:2e3,readOnly:!i,"aria-label":z(`trial.write`),placeholder:z(i?`trial.write`:`trial.closed`)}),s(f,{type:`submit`,icon:x,iconLabel:z(`trial.send`),"aria-disabled":!i})]}),s(`div`,{class:`row wrap`,children:[`accept`,`end`,`reject`,`wait`].filter(e=>t.includes(e)).map(e=>s(f,{small:!0,onClick:()=>r({kind:e}),children:z(`trial.${e}`)},e))})]})}
-function lo(e){let t=F(null)
-,n=F(0)
-,r=D(null)
-,i=e=>{t.value=e,n.value+=1,r.current?.focus()
+,s=[`solved`,`agent`,`failed`].map(e=>({value:e,label:H({},e)}))
+;return D(K,{children:[D(`div`,{class:`row wrap flow-answers`,children:i&&a?.choices.map(e=>D(L,{small:!0,onClick:()=>r({kind:`say`,text:e}),children:e},e))}),t.includes(`bot`)&&D(`form`,{class:`admin-rows`,onSubmit:o(({text:e,result:t})=>({kind:`bot`,text:e,result:t})),children:[D(O,{name:`text`,label:I(`trial.botText`),autocomplete:`off`}),D(O,{name:`result`,label:I(`trial.botResult`),choices:s,emptyLabel:I(`trial.botContinues`)}),D(L,{type:`submit`,small:!0,children:I(`trial.bot`)})]}),t.includes(`respond`)&&D(`form`,{class:`admin-rows`,onSubmit:o(e=>({kind:`respond`,values:e})),children:[n.map(e=>D(O,{name:e,label:er(e),autocomplete:`off`},e)),D(L,{type:`submit`,small:!0,children:I(`trial.respond`)})]}),D(`form`,{class:`row flow-composer`,onSubmit:o(({text:e})=>e&&i?{kind:`say`,text:e}:void 0),children:[D(`input`,{name:`text`,class:`field`,dir:`auto`,autocomplete:`off`,maxLength:2e3,readOnly:!i,"aria-label":I(`trial.write`),placeholder:I(i?`trial.write`:`trial.closed`)}),D(L,{type:`submit`,icon:G,iconLabel:I(`trial.send`),"aria-disabled":!i})]}),D(`div`,{class:`row wrap`,children:[`accept`,`end`,`reject`,`wait`].filter(e=>t.includes(e)).map(e=>D(L,{small:!0,onClick:()=>r({kind:e}),children:I(`trial.${e}`)},e))})]})}
+function uo(e){let t=i(null)
+,n=i(0)
+,r=m(null)
+,a=e=>{t.value=e,n.value+=1,r.current?.focus()
 }
-;return s(`section`,{class:`flow-trial`,"aria-labelledby":`flow-trial-title`,children:[s(`div`,{class:`row flow-head`,children:[s(`h2`,{id:`flow-trial-title`,class:`grow`,tabIndex:-1,ref:r,children:z(`trial`)}),t.value&&s(f,{small:!0,bare:!0,onClick:()=>i(t.value),children:z(`trial.restart`)}),t.value&&s(f,{small:!0,bare:!0,onClick:()=>i(null),children:z(`trial.stop`)})]}),s(`div`,{hidden:t.value!==null,children:s(so,{catalog:e.catalog,onStart:i})}),t.value&&s(uo,{...e,script:t.value},n.value)]})}
-function uo({name:e,catalog:t,reached:n,script:r}){let i=N()
-,a=F([])
-,c=D(null)
-,l=D(null)
-,u=()=>!!i.check.value?.outcome?.errors.length
-,{data:d,problem:f}=te(async()=>{let[t,n]=[i.entries.peek().map(en),a.peek()]
-;if(u()||t.length>0&&!i.isChecked.peek())return l.current;let s={edits:t,script:{...r,actions:n}}
-;return{...await o(`POST /v1/admin/flows/{name}/trial`,{path:{name:e},body:s,timeoutMs:st}),sent:n}},e,JSON.stringify([at.value,i.isChecked.value&&i.check.value?.input,a.value]))
-,p=d.value
-;l.current=p,C(()=>c.current?.scrollTo(0,c.current.scrollHeight),[p]),si(()=>(n.value=p?.entries.findLast(({kind:e})=>e===`step`)?.name,()=>n.value=void 0),[p]);
-let m=e=>{a.value=[...a.value.slice(0,p?.sent===a.value?p.played:void 0),e],document.activeElement?.closest(`.flow-composer`)||c.current?.focus()
+;return D(`section`,{class:`flow-trial`,"aria-labelledby":`flow-trial-title`,children:[D(`div`,{class:`row flow-head`,children:[D(`h2`,{id:`flow-trial-title`,class:`grow`,tabIndex:-1,ref:r,children:I(`trial`)}),t.value&&D(L,{small:!0,bare:!0,onClick:()=>a(t.value),children:I(`trial.restart`)}),t.value&&D(L,{small:!0,bare:!0,onClick:()=>a(null),children:I(`trial.stop`)})]}),D(`div`,{hidden:t.value!==null,children:D(co,{catalog:e.catalog,onStart:a})}),t.value&&D(es,{...e,script:t.value},n.value)]})}
+function es({name:e,catalog:t,reached:n,script:r}){let a=P()
+,o=i([])
+,s=m(null)
+,c=m(null)
+,l=()=>!!a.check.value?.outcome?.errors.length
+,{data:u,problem:d}=q(async()=>{let[t,n]=[a.entries.peek().map(dt),o.peek()]
+;if(l()||t.length>0&&!a.isChecked.peek())return c.current;let i={edits:t,script:{...r,actions:n}}
+;return{...await f(`POST /v1/admin/flows/{name}/trial`,{path:{name:e},body:i,timeoutMs:st}),sent:n}},e,JSON.stringify([it.value,a.isChecked.value&&a.check.value?.input,o.value]))
+,p=u.value
+;c.current=p,k(()=>s.current?.scrollTo(0,s.current.scrollHeight),[p]),ee(()=>(n.value=p?.entries.findLast(({kind:e})=>e===`step`)?.name,()=>n.value=void 0),[p]);
+let A=e=>{o.value=[...o.value.slice(0,p?.sent===o.value?p.played:void 0),e],document.activeElement?.closest(`.flow-composer`)||s.current?.focus()
 }
-,k=p?.entries.filter(({kind:e})=>e!==`step`)??[]
-;return s(G,{children:[s(`div`,{class:`flow-log`,role:`log`,"aria-labelledby":`flow-trial-title`,tabIndex:0,ref:c,children:k.map((e,n)=>s(es,{entry:e,catalog:t,pause:e.after_ms-(k[n-1]?.after_ms??0)},n))}),p?.template_errors.map(t=>s(P,{kind:`warning`,children:z(`trial.templateFailed`,{error:t.replace(`flow.${e}.`,``)})},t)),u()?s(P,{kind:`warning`,children:z(`trial.invalid`)}):f.value?s(P,{kind:`error`,children:A(f.value.details)}):p&&s(co,{trial:p,onAct:m})]})}
-function es({entry:{kind:e,name:t,text:n},catalog:r,pause:i}){return e===`step`?null:s(G,{children:[i>0&&s(`p`,{class:`flow-event`,children:z(`trial.later`,{time:function(e){let[t,n]=e>=1728e5?[864e5,`d`]:e>=72e5?[36e5,`h`]:e>=12e4?[6e4,`m`]:[1e3,`s`]
-;return ot({"x-kind":`duration`},`${Math.ceil(e/t)}${n}`)}(i)})}),e===`customer`||e===`message`||e===`note`?s(`p`,{class:`flow-bubble flow-${e}`,dir:`auto`,children:[e===`note`?s(`b`,{children:[z(`trial.note`),` `]}):s(`span`,{class:`unseen`,children:[t,`: `]}),n]}):s(`p`,{class:`flow-event`,children:z(`trial.${e}`,{name:e===`queued`?dt(r,`queue`,t):t,text:n})})]})}
-var ts=1e3
-;function ns({stored:e,values:t,errors:n,warnings:r}){let i=N()
-,a=lt(...rr)
-,c=F(`diagram`)
-,l=F(0)
-,u=F(void 0)
-,d=F([])
-,[p,m,k]=[String(t.toml),t.steps,c.value===`text`]
-,{data:O,problem:_}=function(e,t){return te(async()=>t&&o(`POST /v1/admin/flows/{name}/convert`,{path:{name:e},body:t}),JSON.stringify([e,t]))}(e.name,k?m&&t:p?{toml:p}:void 0)
-,[U,G]=[m??O.value?.steps,m?O.value?.toml:p]
-,b=M(d.value.at(-1)?.after,t)?d.value:[]
+,_=p?.entries.filter(({kind:e})=>e!==`step`)??[]
+;return D(K,{children:[D(`div`,{class:`flow-log`,role:`log`,"aria-labelledby":`flow-trial-title`,tabIndex:0,ref:s,children:_.map((e,n)=>D(ts,{entry:e,catalog:t,pause:e.after_ms-(_[n-1]?.after_ms??0)},n))}),p?.template_errors.map(t=>D(F,{kind:`warning`,children:I(`trial.templateFailed`,{error:t.replace(`flow.${e}.`,``)})},t)),l()?D(F,{kind:`warning`,children:I(`trial.invalid`)}):d.value?D(F,{kind:`error`,children:at(d.value.details)}):p&&D(lo,{trial:p,onAct:A})]})}
+function ts({entry:{kind:e,name:t,text:n},catalog:r,pause:i}){return e===`step`?null:D(K,{children:[i>0&&D(`p`,{class:`flow-event`,children:I(`trial.later`,{time:function(e){let[t,n]=e>=1728e5?[864e5,`d`]:e>=72e5?[36e5,`h`]:e>=12e4?[6e4,`m`]:[1e3,`s`]
+;return ot({"x-kind":`duration`},`${Math.ceil(e/t)}${n}`)}(i)})}),e===`customer`||e===`message`||e===`note`?D(`p`,{class:`flow-bubble flow-${e}`,dir:`auto`,children:[e===`note`?D(`b`,{children:[I(`trial.note`),` `]}):D(`span`,{class:`unseen`,children:[t,`: `]}),n]}):D(`p`,{class:`flow-event`,children:I(`trial.${e}`,{name:e===`queued`?ct(r,`queue`,t):t,text:n})})]})}
+var ns=1e3
+;function rs({stored:e,values:t,errors:n,warnings:r}){let a=P()
+,o=re(...nr)
+,s=i(`diagram`)
+,c=i(0)
+,l=i(void 0)
+,u=i([])
+,[d,p,m]=[String(t.toml),t.steps,s.value===`text`]
+,{data:A,problem:k}=function(e,t){return q(async()=>t&&f(`POST /v1/admin/flows/{name}/convert`,{path:{name:e},body:t}),JSON.stringify([e,t]))}(e.name,m?p&&t:d?{toml:d}:void 0)
+,[_,G]=[p??A.value?.steps,p?A.value?.toml:d]
+,b=M(u.value.at(-1)?.after,t)?u.value:[]
 ,x=b.at(-1)
-,S=(n,r)=>{let a=j({toml:p},`steps`,M(n,O.value?.steps)?void 0:n)
+,ee=(n,r)=>{let i=j({toml:d},`steps`,M(n,A.value?.steps)?void 0:n)
 ,o=r?0:Date.now()
-,s=x&&!r&&o-x.at<ts
-;d.value=s?b.with(-1,{...x,after:a,at:o}):[...b,{before:t,after:a,at:o}].slice(-50),i.put(e,a)
+,s=x&&!r&&o-x.at<ns
+;u.value=s?b.with(-1,{...x,after:i,at:o}):[...b,{before:t,after:i,at:o}].slice(-50),a.put(e,i)
 }
-,C=()=>{d.value=b.slice(0,-1),x&&i.put(e,x.before)
+,te=()=>{u.value=b.slice(0,-1),x&&a.put(e,x.before)
 }
-,W=s(`p`,{class:`soft flow-wide`,children:ut(`loading`)})
-;return a?s(`div`,{class:`admin-flow`,children:[s(`div`,{class:`row wrap flow-tools`,children:[s(`div`,{class:`flow-views`,role:`group`,"aria-label":z(`view`),children:[`diagram`,`text`].map(e=>s(f,{small:!0,bare:!0,"aria-pressed":c.value===e,onClick:()=>c.value=e,children:z(`view.${e}`)},e))}),!k&&s(f,{small:!0,bare:!0,icon:ln,"aria-disabled":!x,onClick:C,children:z(`undo`)}),s(`span`,{class:`grow`}),s(rs,{name:e.name,catalog:a})]}),s(h.Provider,{value:{section:`flow`,name:e.name,isNew:!0,errors:n,warnings:r},children:_.value?s(`div`,{class:`flow-wide`,children:s(P,{kind:`error`,children:_.value.status===422?z(`unreadable`):A(_.value.details)})}):k?G===void 0?W:s(ao,{text:G,onChange:t=>i.put(e,{toml:t})}):U?s(io,{flow:{steps:U,catalog:a},selected:l,reached:u.value,onChange:S}):W}),s(lo,{name:e.name,catalog:a,reached:u})]}):W}
-function rs({name:e,catalog:t}){let n=N()
+,R=D(`p`,{class:`soft flow-wide`,children:ut(`loading`)})
+;return o?D(`div`,{class:`admin-flow`,children:[D(`div`,{class:`row wrap flow-tools`,children:[D(`div`,{class:`flow-views`,role:`group`,"aria-label":I(`view`),children:[`diagram`,`text`].map(e=>D(L,{small:!0,bare:!0,"aria-pressed":s.value===e,onClick:()=>s.value=e,children:I(`view.${e}`)},e))}),!m&&D(L,{small:!0,bare:!0,icon:nn,"aria-disabled":!x,onClick:te,children:I(`undo`)}),D(`span`,{class:`grow`}),D(is,{name:e.name,catalog:o})]}),D(h.Provider,{value:{section:`flow`,name:e.name,isNew:!0,errors:n,warnings:r},children:k.value?D(`div`,{class:`flow-wide`,children:D(F,{kind:`error`,children:k.value.status===422?I(`unreadable`):at(k.value.details)})}):m?G===void 0?R:D(oo,{text:G,onChange:t=>a.put(e,{toml:t})}):_?D(ao,{flow:{steps:_,catalog:o},selected:c,reached:l.value,onChange:ee}):R}),D(uo,{name:e.name,catalog:o,reached:l})]}):R}
+function is({name:e,catalog:t}){let n=P()
 ,r=t(`service`)
-,o=r.filter(({values:t})=>t.flow===e)
-,c=o.length>0?z(`usedBy`,{services:o.map(({title:e})=>e).join(`, `)}):z(`unused`)
-;return s(`div`,{class:o.length>0?void 0:`flow-unused`,children:s(u,{label:c,icon:o.length>0?a:i,worded:!0,form:!0,children:s(`div`,{class:`admin-rows flow-services`,children:[s(`p`,{class:`soft`,children:z(`usedBy.help`)}),r.map(t=>{let r=t.base?.flow===e?void 0:t.base?.flow
-;return s(de,{checked:o.includes(t),onToggle:()=>n.put(t,j(t.values,`flow`,o.includes(t)?r:e)),children:t.title},t.name)})]})})})}
-export{ns as default};
+,i=r.filter(({values:t})=>t.flow===e)
+,o=i.length>0?I(`usedBy`,{services:i.map(({title:e})=>e).join(`, `)}):I(`unused`)
+;return D(`div`,{class:i.length>0?void 0:`flow-unused`,children:D(a,{label:o,icon:i.length>0?u:R,worded:!0,form:!0,children:D(`div`,{class:`admin-rows flow-services`,children:[D(`p`,{class:`soft`,children:I(`usedBy.help`)}),r.map(t=>{let r=t.base?.flow===e?void 0:t.base?.flow
+;return D(ue,{checked:i.includes(t),onToggle:()=>n.put(t,j(t.values,`flow`,i.includes(t)?r:e)),children:t.title},t.name)})]})})})}
+export{rs as default};

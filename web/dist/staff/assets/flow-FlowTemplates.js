@@ -1,9 +1,9 @@
-import{En as e,Mt as u,Qt as m,Rt as r,ci as l,gn as a,jt as o,qr as s,tn as c}from"./shared.js";import{i}from"./catalog.js";import{t}from"./Tile.js";import{t as d}from"./NewEntry.js";import{i as f,k as p,n,t as h}from"./templates.js";var g={simple:u,topics:m,hours:r,email:c,bot:o,survey:a}
+import{Br as e,Gt as u,Jt as m,Tt as r,jt as l,ln as a,ti as o,wt as s,yn as c}from"./shared.js";import{i}from"./catalog.js";import{t}from"./Tile.js";import{t as d}from"./NewEntry.js";import{A as f,i as p,n,t as h}from"./templates.js";var g={simple:r,topics:u,hours:l,email:m,bot:s,survey:a}
 ;function _(){let u=i(...h)
-,m=s(null)
+,m=e(null)
 ;if(!u)return null;let r=m.value
-;return e(l,{children:[e(`h2`,{children:p(`templates`)}),e(`div`,{class:`admin-choice-tiles`,children:n.map(r=>{let[l,a]=[p(`template.${r}`),f(r,u)]
-,o=u(`queue`).length>0&&(r===`hours`||r===`bot`)?r:`queue`
-,s=p(a?`template.${r}.detail`:`needs.${o}`)
-;return e(t,{icon:g[r],title:l,detail:s,onSelect:a&&(()=>m.value={title:l,steps:a})},r)})}),r&&e(d,{section:`flow`,preset:{title:r.title,values:async()=>({toml:``,steps:r.steps})},onClose:()=>m.value=null})]})}
+;return c(o,{children:[c(`h2`,{children:f(`templates`)}),c(`div`,{class:`admin-choice-tiles`,children:n.map(e=>{let[r,l]=[f(`template.${e}`),p(e,u)]
+,a=u(`queue`).length>0&&(e===`hours`||e===`bot`)?e:`queue`
+,o=f(l?`template.${e}.detail`:`needs.${a}`)
+;return c(t,{icon:g[e],title:r,detail:o,onSelect:l&&(()=>m.value={title:r,steps:l})},e)})}),r&&c(d,{section:`flow`,preset:{title:r.title,values:async()=>({toml:``,steps:r.steps})},onClose:()=>m.value=null})]})}
 export{_ as default};

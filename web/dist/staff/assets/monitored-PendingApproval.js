@@ -1,3 +1,3 @@
-import{n,r}from"./runs.js";import{Dn as e,En as t,Ur as i}from"./shared.js";function a({events:a}){let o=n(a).find(({stage:n})=>n===`approval`)
-;return o?t(`p`,{class:`under`,role:`status`,children:t(`b`,{children:r(`approval`,{title:i(e(o.proposed.action))})})}):null}
+import{i,r}from"./runs.js";import{Ir as n,bn as t,yn as e}from"./shared.js";function a({events:a}){let o=r(a).find(({stage:i})=>i===`approval`)
+;return o?e(`p`,{class:`under`,role:`status`,children:e(`b`,{children:i(`approval`,{title:n(t(o.proposed.action))})})}):null}
 export{a as PendingApproval};

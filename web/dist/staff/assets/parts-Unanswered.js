@@ -1,10 +1,10 @@
-import{En as e,Jn as t,Q as n,Tt as r,Z as i,a,dt as o,l,pt as c}from"./shared.js";import{D as p,a as u,b as d,m,s}from"./figures.js";var f=[`unit`,`service`,`channel`]
-;function h({selection:{range:n,zone:i,filters:a}}){let d={...Object.fromEntries(Object.entries(a).filter(([e])=>f.includes(e))),from:n.from,to:n.to,zone:i}
-,{data:s,problem:h}=c(()=>t(`GET /v1/knowledge/unanswered`,{query:d,timeoutMs:6e4}),m(d))
+import{U as e,Vn as t,W as i,at as r,n,o,rt as u,vt as p,yn as c}from"./shared.js";import{D as l,a,b as d,m,s}from"./figures.js";var f=[`unit`,`service`,`channel`]
+;function h({selection:{range:e,zone:i,filters:n}}){let d={...Object.fromEntries(Object.entries(n).filter(([e])=>f.includes(e))),from:e.from,to:e.to,zone:i}
+,{data:s,problem:h}=r(()=>t(`GET /v1/knowledge/unanswered`,{query:d,timeoutMs:6e4}),m(d))
 ,_=s.value?.questions??[]
 ,v=[...new Set(_.map(({article:e})=>e))].map(e=>_.filter(({article:t})=>t===e)).sort((e,t)=>t.length-e.length)
-,y=_.length>0&&e(r,{small:!0,onClick:()=>l(`questions.csv`,[[`question`,`articles`,`nearest`],..._.map(({text:e,article:t})=>[e,``,t??``])]),children:p(`unanswered.download`)})
-;return e(u,{title:p(`unanswered.title`),note:p(`unanswered.note`),controls:y,children:[h.value&&e(`p`,{role:`alert`,children:o(h.value)}),s.value&&_.length===0&&e(`p`,{children:p(`unanswered.none`)}),v.map(t=>e(`div`,{class:`unanswered`,children:[e(`h3`,{children:t[0]?.title?p(`unanswered.near`,{title:t[0].title}):p(`unanswered.far`)}),e(`ul`,{children:t.map(t=>e(g,{question:t,zone:i},`${t.session} ${t.seq}`))})]},t[0]?.article))]})}
-function g({question:{session:t,text:r,at:o,outcome:l,article:c},zone:u}){let f=(i,o)=>e(`a`,{href:`${n(`responses`)}?${m({tab:`articles`,...i})}`,onClick:()=>a(t,r),children:o})
-;return e(`li`,{children:[e(`p`,{dir:`auto`,children:r}),e(`span`,{class:`soft`,children:s(l)}),e(`a`,{href:i({view:`all`,open:t}),title:p(`unanswered.open`),children:d(Date.parse(o),u)}),c&&f({article:c},p(`unanswered.improve`)),f({view:`new`},p(`unanswered.write`))]})}
+,y=_.length>0&&c(p,{small:!0,onClick:()=>o(`questions.csv`,[[`question`,`articles`,`nearest`],..._.map(({text:e,article:t})=>[e,``,t??``])]),children:l(`unanswered.download`)})
+;return c(a,{title:l(`unanswered.title`),note:l(`unanswered.note`),controls:y,children:[h.value&&c(`p`,{role:`alert`,children:u(h.value)}),s.value&&_.length===0&&c(`p`,{children:l(`unanswered.none`)}),v.map(e=>c(`div`,{class:`unanswered`,children:[c(`h3`,{children:e[0]?.title?l(`unanswered.near`,{title:e[0].title}):l(`unanswered.far`)}),c(`ul`,{children:e.map(e=>c(g,{question:e,zone:i},`${e.session} ${e.seq}`))})]},e[0]?.article))]})}
+function g({question:{session:t,text:r,at:o,outcome:u,article:p},zone:a}){let f=(e,o)=>c(`a`,{href:`${i(`responses`)}?${m({tab:`articles`,...e})}`,onClick:()=>n(t,r),children:o})
+;return c(`li`,{children:[c(`p`,{dir:`auto`,children:r}),c(`span`,{class:`soft`,children:s(u)}),c(`a`,{href:e({view:`all`,open:t}),title:l(`unanswered.open`),children:d(Date.parse(o),a)}),p&&f({article:p},l(`unanswered.improve`)),f({view:`new`},l(`unanswered.write`))]})}
 export{h as Unanswered};

@@ -1,20 +1,20 @@
-import{$n as e,C,En as n,Et as r,Jn as i,Nn as a,Qn as o,Tt as s,Zr as c,ci as l,en as S,ft as d,gn as f,nr as p,qr as m,si as h,ut as g,w,yt as v}from"./shared.js";import{R as y,b,u,x,z as _}from"./work.js";import{t}from"./i18n2.js";var T=3e5
-,E=new g(async()=>(await i(`GET /v1/agents/me/views`,{})).views)
-,D=c(()=>E.data.value?.find(({filters:e})=>(e.view??`mine`)===_.value&&b.every(n=>e[n]===C.value[n])))
-,O=()=>e.value||o.value
-;function k(){return h(()=>{E.load();
-let e=u(()=>void E.load(),T)
+import{Br as e,En as w,Gn as n,Kn as r,Vn as i,Wr as a,Yn as S,b,ei as c,ft as l,it as u,ln as d,nt as f,qt as p,ti as m,vt as h,x,yn as _,yt as v}from"./shared.js";import{B as C,V as s,b as g,o,y}from"./work.js";import{t}from"./i18n3.js";var T=3e5
+,E=new f(async()=>(await i(`GET /v1/agents/me/views`,{})).views)
+,D=a(()=>E.data.value?.find(({filters:e})=>(e.view??`mine`)===s.value&&y.every(w=>e[w]===b.value[w])))
+,O=()=>r.value||n.value
+;function k(){return c(()=>{E.load();
+let e=o(()=>void E.load(),T)
 ;return()=>{e(),E.cancel(),E.data.value=null
-}},[]),n(`div`,{class:`saved-views`,children:E.data.value?.map(e=>n(`a`,{...w({...y(`mine`),...e.filters}),title:e.name,"aria-current":e===D.value?`true`:void 0,children:[e.unit?n(S,{}):n(f,{}),n(`bdi`,{class:`cut`,children:e.name})]},`${e.unit} ${e.name}`))})}
-function A(){let e=m(!1)
-,{value:C}=D
-;return C?.unit&&!O()?null:n(l,{children:[n(s,{small:!0,bare:!0,onClick:()=>e.value=!0,children:t(C?`view.delete`:`view.save`)}),e.value&&n(j,{known:C,onClose:()=>e.value=!1})]})}
-function j({known:e,onClose:i}){let{busy:o,error:s,run:c}=d()
-,S=async n=>{let r={...x(C.value),view:_.value}
-,a={name:String(n.get(`name`)),unit:String(n.get(`unit`)??``)||null,filters:r}
-;e?await p(`DELETE /v1/agents/me/views`,{query:{name:e.name,unit:e.unit??``}}):await p(`POST /v1/agents/me/views`,{body:a}),i(),await E.load()
+}},[]),_(`div`,{class:`saved-views`,children:E.data.value?.map(e=>_(`a`,{...x({...C(`mine`),...e.filters}),title:e.name,"aria-current":e===D.value?`true`:void 0,children:[e.unit?_(p,{}):_(d,{}),_(`bdi`,{class:`cut`,children:e.name})]},`${e.unit} ${e.name}`))})}
+function A(){let w=e(!1)
+,{value:n}=D
+;return n?.unit&&!O()?null:_(m,{children:[_(h,{small:!0,bare:!0,onClick:()=>w.value=!0,children:t(n?`view.delete`:`view.save`)}),w.value&&_(j,{known:n,onClose:()=>w.value=!1})]})}
+function j({known:e,onClose:n}){let{busy:r,error:i,run:a}=u()
+,c=async w=>{let r={...g(b.value),view:s.value}
+,i={name:String(w.get(`name`)),unit:String(w.get(`unit`)??``)||null,filters:r}
+;e?await S(`DELETE /v1/agents/me/views`,{query:{name:e.name,unit:e.unit??``}}):await S(`POST /v1/agents/me/views`,{body:i}),n(),await E.load()
 }
-,f=t(e?`view.delete`:`view.save`)
-,m=a.value?.units.map(({unit:e,title:C})=>({value:e,label:t(`view.unit`,{unit:C||e})}))
-;return n(v,{title:f,action:f,disabled:o.value,error:s.value,onSubmit:e=>void c(()=>S(e)),onClose:i,children:e?n(`p`,{children:t(e.unit?`view.deleteShared`:`view.deleteOwn`,{name:e.name})}):n(l,{children:[n(r,{name:`name`,label:t(`view.name`),required:!0,maxLength:60,autoFocus:!0}),O()&&n(r,{name:`unit`,label:t(`view.for`),emptyLabel:t(`view.own`),choices:m??[]}),n(`p`,{class:`soft`,children:t(`view.hint`)})]})})}
+,d=t(e?`view.delete`:`view.save`)
+,f=w.value?.units.map(({unit:e,title:w})=>({value:e,label:t(`view.unit`,{unit:w||e})}))
+;return _(l,{title:d,action:d,disabled:r.value,error:i.value,onSubmit:e=>void a(()=>c(e)),onClose:n,children:e?_(`p`,{children:t(e.unit?`view.deleteShared`:`view.deleteOwn`,{name:e.name})}):_(m,{children:[_(v,{name:`name`,label:t(`view.name`),required:!0,maxLength:60,autoFocus:!0}),O()&&_(v,{name:`unit`,label:t(`view.for`),emptyLabel:t(`view.own`),choices:f??[]}),_(`p`,{class:`soft`,children:t(`view.hint`)})]})})}
 export{A as SaveView,k as SavedViews};

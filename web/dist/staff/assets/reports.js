@@ -1,2 +1,2 @@
-import{En as e,Er as i,Gr as n,li as r}from"./shared.js";import{t}from"./figures.js";var a=document.getElementById(`page`)
-;await n(navigator.languages,i),a&&r(e(t,{}),a);
+import{Rr as e,ni as i,yn as n,yr as r}from"./shared.js";import{t}from"./figures.js";var a=document.getElementById(`page`)
+;await e(navigator.languages,r),a&&i(n(t,{}),a);

@@ -1,56 +1,82 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./responses-Effects.js`,`./shared.js`,`./shared.css`,`./macros.js`,`./talk.js`,`./talk.css`,`./name.js`,`./i18n.js`,`./library.js`,`./classPrivateFieldGet2.js`,`./articles-Articles.js`,`./Articles.css`]))=>i.map(i=>d[i])
-;import{C,En as i,Er as e,Et as T,Gr as t,J,Ln as P,Lt as s,Nn as c,Pr as l,Qn as u,R,S,Tt as p,Vr as m,X,_r as g,ai as _,ci as v,cn as y,ei as b,en as x,er as f,k,li as n,lt as r,qr as E,si as D,zt as O}from"./shared.js";import{n as ee,r as w}from"./macros.js";import{t as A}from"./i18n.js";import{a,i as M,n as N,o,r as F,t as I}from"./PlaceholderButtons.js";import{n as L,t as d}from"./library.js";var z=r(async()=>(await m(async()=>{let{Effects:e}=await import(`./responses-Effects.js`)
-;return{Effects:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)).Effects)
-,B=[`ar`,`de`,`en`,`es`,`fr`,`it`,`ja`,`nl`,`pl`,`pt`,`tr`,`zh`]
-;function V({wording:e,onChange:t}){let n=(n,r)=>t({text:{...e.text,[n]:r}})
-;return i(v,{children:[Object.entries(e.text).map(([e,t])=>i(H,{code:e,template:t,onChange:t=>n(e,t)},e)),i(`div`,{class:`row wraps`,children:[i(`select`,{class:`field`,"aria-label":A(`language.add`),value:``,onChange:({currentTarget:e})=>e.value&&n(e.value,``),children:[i(`option`,{value:``,children:A(`language.add`)}),B.filter(t=>!(t in e.text)).map(e=>i(`option`,{value:e,children:l(e)},e))]}),i(`p`,{class:`soft small-text grow`,children:A(`placeholder.help`,{name:N(`nick`)})})]}),i(z,{effects:e.effects??{},onChange:n=>t({effects:{...e.effects,...n}})}),i(`div`,{class:`pair`,children:[i(T,{label:A(`shortcut`),hint:A(`shortcut.hint`),value:e.shortcut??``,onInput:({currentTarget:e})=>t({shortcut:e.value})}),i(T,{label:A(`category`),hint:A(`optional`),value:e.category??``,onInput:({currentTarget:e})=>t({category:e.value})})]}),i(U,{wording:e,onChange:t})]})}
-function H({code:e,template:t,onChange:n}){let r=_()
-,[J]=o(t)
-;return i(`div`,{children:[i(T,{id:r,lines:4,label:e?A(`text.in`,{language:l(e)}):A(`text`),value:M(t),error:J&&A(`placeholder.unknown`,{text:J}),onInput:({currentTarget:e})=>n(a(e.value))}),i(I,{id:r})]})}
-function U({wording:{units:e=[]},onChange:t}){let n=new Map(c.value?.units.map(({unit:e,title:t})=>[e,t]))
-;return i(`fieldset`,{children:[i(`legend`,{children:[i(`b`,{children:A(`units`)}),` `,u.value&&i(`span`,{class:`soft`,children:A(`units.all`)})]}),i(`div`,{class:`row wraps`,children:[...new Set([...n.keys(),...e])].map(r=>i(`label`,{class:`row`,children:[i(`input`,{type:`checkbox`,checked:e.includes(r),onChange:()=>(n=>t({units:e.includes(n)?e.filter(e=>e!==n):[...e,n]}))(r)}),n.get(r)||r]},r))})]})}
-var W=({shortcut:e,category:t,units:n,text:r,effects:i})=>({shortcut:e?.trim().replace(/^\//,``)||null,category:t?.trim()||null,units:n,text:Object.fromEntries(Object.entries(r).filter(([,e])=>e.trim())),effects:i})
-,G=()=>({shortcut:null,category:null,units:c.value?.units.map(({unit:e})=>e)??[],text:{"":``}})
-;async function K({library:e,name:t,open:n,saved:r},i,J){if(J&&Object.keys(J.text).length===0&&w(J.effects).length===0)return A(`text.needed`);if(J&&!J.units?.length&&!u.value)return A(`units.needed`);let P=t===``?i.name.trim():t
-;if(await e.change(P,i.from,J))return e.keep(t,null),r.value=P,n.value===t&&(n.value=J&&P),``;if(t===``)return A(`name.taken`,{name:P});let s=e.entry(t)?.wording??null
-;return e.keep(t,{...i,from:s}),s?A(`changed`,{text:Object.values(s.text).map(F).join(` · `)}):A(`deleted`)}
-function q(e){let{library:t,name:n,open:r,saved:J}=e
-,[P,c]=[t.entry(n),t.drafts.value.get(n)]
-,l=c??{name:n,wording:P?.wording??G(),from:P?.wording??null}
-,[u,R,S]=[E(``),E(!1),E(!1)]
-,m=e=>{u.value=``,J.value=null,t.keep(n,e)
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./responses-Effects.js`,`./shared.js`,`./shared.css`,`./macros.js`,`./talk.js`,`./talk.css`,`./i18n.js`,`./articles-Articles.js`,`./Articles.css`]))=>i.map(i=>d[i])
+;import{A,An as g,At as ae,B,Br as N,Dr as M,E as F,En as s,Gn as c,H,Kr as u,Mt as d,Pr as f,Qr as p,Rr as e,Vn as h,b,dr as _,ei as ee,gr as te,lt as v,mr as y,ni as t,ot as x,qn as S,qr as C,qt as ne,ti as re,tn as ie,tt as n,ur as w,vr as oe,vt as T,y as se,yn as E,yr as r,yt as O}from"./shared.js";import{n as k,r as m}from"./macros.js";import{t as j}from"./i18n.js";import{a,i,n as P,o,r as I,t as L}from"./PlaceholderButtons.js";import{a as R,i as z,n as D,r as V,t as l}from"./classPrivateFieldGet2.js";var U=n(async()=>(await f(async()=>{let{Effects:e}=await import(`./responses-Effects.js`)
+;return{Effects:e}},__vite__mapDeps([0,1,2,3,4,5,6]),import.meta.url)).Effects)
+,W=[`ar`,`de`,`en`,`es`,`fr`,`it`,`ja`,`nl`,`pl`,`pt`,`tr`,`zh`]
+;function G({wording:e,onChange:t}){let n=(n,r)=>t({text:{...e.text,[n]:r}})
+;return E(re,{children:[Object.entries(e.text).map(([e,t])=>E(ce,{code:e,template:t,onChange:t=>n(e,t)},e)),E(`div`,{class:`row wraps`,children:[E(`select`,{class:`field`,"aria-label":j(`language.add`),value:``,onChange:({currentTarget:e})=>e.value&&n(e.value,``),children:[E(`option`,{value:``,children:j(`language.add`)}),W.filter(t=>!(t in e.text)).map(e=>E(`option`,{value:e,children:M(e)},e))]}),E(`p`,{class:`soft small-text grow`,children:j(`placeholder.help`,{name:P(`nick`)})})]}),E(U,{effects:e.effects??{},onChange:n=>t({effects:{...e.effects,...n}})}),E(`div`,{class:`pair`,children:[E(O,{label:j(`shortcut`),hint:j(`shortcut.hint`),value:e.shortcut??``,onInput:({currentTarget:e})=>t({shortcut:e.value})}),E(O,{label:j(`category`),hint:j(`optional`),value:e.category??``,onInput:({currentTarget:e})=>t({category:e.value})})]}),E(le,{wording:e,onChange:t})]})}
+function ce({code:e,template:t,onChange:n}){let r=p()
+,[N]=o(t)
+;return E(`div`,{children:[E(O,{id:r,lines:4,label:e?j(`text.in`,{language:M(e)}):j(`text`),value:i(t),error:N&&j(`placeholder.unknown`,{text:N}),onInput:({currentTarget:e})=>n(a(e.value))}),E(L,{id:r})]})}
+function le({wording:{units:e=[]},onChange:t}){let n=new Map(s.value?.units.map(({unit:e,title:t})=>[e,t]))
+;return E(`fieldset`,{children:[E(`legend`,{children:[E(`b`,{children:j(`units`)}),` `,c.value&&E(`span`,{class:`soft`,children:j(`units.all`)})]}),E(`div`,{class:`row wraps`,children:[...new Set([...n.keys(),...e])].map(r=>E(`label`,{class:`row`,children:[E(`input`,{type:`checkbox`,checked:e.includes(r),onChange:()=>(n=>t({units:e.includes(n)?e.filter(e=>e!==n):[...e,n]}))(r)}),n.get(r)||r]},r))})]})}
+var ue=6
+;function K(e){if(!(e instanceof _))throw e;return e.code===`malformed_field`?oe(v(e.message)):x(e.details)}
+var q=e=>JSON.stringify(e&&[e.shortcut,e.category,e.units,Object.entries(e.text).sort(),m(e.effects)])
+,J=new WeakMap
+,Y=new WeakSet
+,de=class{constructor(e){R(this,Y),z(this,J,void 0),this.entries=u(null),this.drafts=u(new Map),D(J,this,new w(`sessionStorage`,`holdfast.responses.${e}.`)),this.drafts.value=new Map(l(J,this).get(`drafts`))
 }
-,X=async t=>{R.value||=(R.value=!0,u.value=await K(e,l,t).catch(L),!1)
+entry(e){return this.entries.value?.responses.find(t=>t.name===e)}
+keep(e,t){let n=new Map(this.drafts.value)
+;t?n.set(e,t):n.delete(e),l(J,this).set(`drafts`,[...n]),this.drafts.value=n
 }
-,g=()=>{S.value&&X(null),S.value=!S.value
+async load(){let e=await h(`GET /v1/responses/entries`,{})
+;e.version>=(this.entries.value?.version??0)&&(this.entries.value=e)
 }
-,_=P?.editable===!1
-;return i(`form`,{"aria-busy":R,onSubmit:e=>{e.preventDefault(),X(W(l.wording))
-},children:[i(`div`,{class:`row`,children:[i(`h2`,{class:`grow cut`,dir:`auto`,children:n||A(`new`)}),P?.has_content&&i(`span`,{class:`chip`,children:[i(x,{}),A(`content`)]}),P?.file&&i(`span`,{class:`chip`,children:[i(s,{}),P.file]}),i(p,{bare:!0,icon:O,iconLabel:A(`back`),onClick:()=>{r.value=null
-}})]}),i(`fieldset`,{disabled:_||R.value,children:[n===``&&i(T,{label:A(`name`),required:!0,value:l.name,onInput:({currentTarget:e})=>m({...l,name:e.value})}),i(V,{wording:l.wording,onChange:e=>m({...l,wording:{...l.wording,...e}})})]}),u.value&&i(`p`,{class:`refusal`,role:`alert`,children:u}),_?i(`p`,{class:`soft`,children:A(`foreign`)}):i(`div`,{class:`row wraps`,children:[i(p,{primary:!0,type:`submit`,children:A(`save`)}),c&&i(p,{bare:!0,onClick:()=>m(null),children:A(`discard`)}),i(`span`,{class:`grow soft`,role:`status`,children:J.value===n&&A(`saved`)}),P&&i(p,{bare:!S.value,onClick:g,children:A(S.value?`delete.sure`:`delete`)})]})]})}
-var j=r(async()=>(await m(async()=>{let{Articles:e}=await import(`./articles-Articles.js`)
-;return{Articles:e}},__vite__mapDeps([10,1,2,4,3,5,11]),import.meta.url)).Articles)
-,Y=()=>C.value.tab===`articles`
-;function h({who:e}){let t=b(()=>new d(e.agent),[])
-,n=E([...t.drafts.peek().keys()].at(-1)??null)
-,r=E(null)
-,J=E(``)
-,s=async()=>{await P(),J.value=await t.load().then(()=>``,L)
+async change(e,t,n){for(let r=0
+;;r+=1)try{await this.load();
+let r=q(this.entry(e)?.wording??null)
+;return r===q(n)||r===q(t)&&(await V(Y,this,et).call(this,e,n),!0)}catch(e){if(!(e instanceof _&&(e.retryable||e.code===`version_conflict`))||r+1>=ue)throw e;await te(y(r))
+}}
 }
-,c=b(()=>new R(e,{store:new g(`sessionStorage`,`holdfast.responses.`),onFrame:()=>{},onConnect:()=>void s()}),[])
-;if(D(()=>(c.start(),()=>c.stop()),[]),Y())return i(X,{page:`responses`,socket:c,children:i(j,{tabs:i(Z,{})})});let l=t.entries.value
-;return i(X,{page:`responses`,socket:c,status:l&&i(`span`,{children:A(`version`,{version:l.version})}),children:i(`main`,{class:`library ${n.value===null?``:`edits`}`,children:[i(`h1`,{class:`unseen`,children:A(`title`)}),l?i(ne,{library:t,open:n}):i(`p`,{class:`empty`,role:`alert`,children:J}),i(`div`,{class:`leaf`,children:l&&(n.value===null?i(`p`,{class:`empty`,children:A(`choose`)}):i(q,{library:t,name:n.value,open:n,saved:r},n.value))})]})})}
-function Z(){let e=(e,t)=>i(`button`,{type:`button`,"aria-pressed":Y()===(e!==``),onClick:()=>S({tab:e},{step:!0}),children:t})
-;return i(`div`,{class:`library-tabs`,children:[e(``,A(`title`)),e(`articles`,A(`articles`))]})}
-var Q=({name:e,wording:t})=>k([e,`/${t.shortcut??``}`,t.category,...Object.values(t.text)].join(` `))
-,te=(e,t)=>(e.wording.category??``).localeCompare(t.wording.category??``)||e.name.localeCompare(t.name)
-;function ne({library:e,open:t}){let n=E(``)
-,r=k(n.value)
-,J=(e.entries.value?.responses??[]).filter(e=>Q(e).includes(r)).sort(te)
-;return i(`div`,{class:`entries`,children:[i(Z,{}),i(`div`,{class:`row`,children:[i(`input`,{type:`search`,class:`field`,"aria-label":A(`find`),placeholder:A(`find`),onInput:({currentTarget:e})=>{n.value=e.value
-}}),i(p,{icon:y,onClick:()=>{t.value=``
-},children:A(`new`)})]}),J.length===0&&i(`p`,{class:`empty`,children:A(`none`)}),i(`ul`,{children:J.map(({name:n,wording:r})=>i(`li`,{children:i(`button`,{type:`button`,"aria-current":t.value===n||void 0,onClick:()=>{t.value=n
-},children:[i(`span`,{class:`row`,children:[i(`b`,{class:`cut`,dir:`auto`,children:n}),r.shortcut&&i(`kbd`,{children:[`/`,r.shortcut]}),i(`span`,{class:`grow`}),i(`span`,{class:`soft small-text cut`,children:e.drafts.value.has(n)?A(`unsaved`):r.category})]}),i(`span`,{class:`soft cut`,dir:`auto`,children:F(r.text[``]??r.text.en??Object.values(r.text)[0]??``)}),r.effects&&i(`span`,{class:`soft small-text cut`,children:w(r.effects).map(ee).join(` · `)})]})},n))})]})}
+;async function et(e,t){let{version:n,responses:r}=this.entries.value??{version:0,responses:[]}
+,N={query:{name:e},header:{"If-Match":String(n)}}
+,{version:M}=await(t?h(`PUT /v1/responses/entries`,{...N,body:t}):h(`DELETE /v1/responses/entries`,N))
+,F=t?[{name:e,has_content:!1,file:null,editable:!0,...this.entry(e),wording:t}]:[]
+;this.entries.value={version:M,responses:[...r.filter(t=>t.name!==e),...F]}
+}
+var tt=({shortcut:e,category:t,units:n,text:r,effects:N})=>({shortcut:e?.trim().replace(/^\//,``)||null,category:t?.trim()||null,units:n,text:Object.fromEntries(Object.entries(r).filter(([,e])=>e.trim())),effects:N})
+,nt=()=>({shortcut:null,category:null,units:s.value?.units.map(({unit:e})=>e)??[],text:{"":``}})
+;async function rt({library:e,name:t,open:n,saved:r},N,M){if(M&&Object.keys(M.text).length===0&&m(M.effects).length===0)return j(`text.needed`);if(M&&!M.units?.length&&!c.value)return j(`units.needed`);let F=t===``?N.name.trim():t
+;if(await e.change(F,N.from,M))return e.keep(t,null),r.value=F,n.value===t&&(n.value=M&&F),``;if(t===``)return j(`name.taken`,{name:F});let s=e.entry(t)?.wording??null
+;return e.keep(t,{...N,from:s}),s?j(`changed`,{text:Object.values(s.text).map(I).join(` · `)}):j(`deleted`)}
+function it(e){let{library:t,name:n,open:r,saved:M}=e
+,[F,s]=[t.entry(n),t.drafts.value.get(n)]
+,c=s??{name:n,wording:F?.wording??nt(),from:F?.wording??null}
+,[H,u,f]=[N(``),N(!1),N(!1)]
+,p=e=>{H.value=``,M.value=null,t.keep(n,e)
+}
+,A=async t=>{u.value||=(u.value=!0,H.value=await rt(e,c,t).catch(K),!1)
+}
+,h=()=>{f.value&&A(null),f.value=!f.value
+}
+,b=F?.editable===!1
+;return E(`form`,{"aria-busy":u,onSubmit:e=>{e.preventDefault(),A(tt(c.wording))
+},children:[E(`div`,{class:`row`,children:[E(`h2`,{class:`grow cut`,dir:`auto`,children:n||j(`new`)}),F?.has_content&&E(`span`,{class:`chip`,children:[E(ne,{}),j(`content`)]}),F?.file&&E(`span`,{class:`chip`,children:[E(ae,{}),F.file]}),E(T,{bare:!0,icon:d,iconLabel:j(`back`),onClick:()=>{r.value=null
+}})]}),E(`fieldset`,{disabled:b||u.value,children:[n===``&&E(O,{label:j(`name`),required:!0,value:c.name,onInput:({currentTarget:e})=>p({...c,name:e.value})}),E(G,{wording:c.wording,onChange:e=>p({...c,wording:{...c.wording,...e}})})]}),H.value&&E(`p`,{class:`refusal`,role:`alert`,children:H}),b?E(`p`,{class:`soft`,children:j(`foreign`)}):E(`div`,{class:`row wraps`,children:[E(T,{primary:!0,type:`submit`,children:j(`save`)}),s&&E(T,{bare:!0,onClick:()=>p(null),children:j(`discard`)}),E(`span`,{class:`grow soft`,role:`status`,children:M.value===n&&j(`saved`)}),F&&E(T,{bare:!f.value,onClick:h,children:j(f.value?`delete.sure`:`delete`)})]})]})}
+var X=n(async()=>(await f(async()=>{let{Articles:e}=await import(`./articles-Articles.js`)
+;return{Articles:e}},__vite__mapDeps([7,1,2,4,3,5,8]),import.meta.url)).Articles)
+,Z=()=>b.value.tab===`articles`
+;function at({who:e}){let t=C(()=>new de(e.agent),[])
+,n=N([...t.drafts.peek().keys()].at(-1)??null)
+,r=N(null)
+,M=N(``)
+,F=async()=>{await g(),M.value=await t.load().then(()=>``,K)
+}
+,s=C(()=>new A(e,{store:new w(`sessionStorage`,`holdfast.responses.`),onFrame:()=>{},onConnect:()=>void F()}),[])
+;if(ee(()=>(s.start(),()=>s.stop()),[]),Z())return E(H,{page:`responses`,socket:s,children:E(X,{tabs:E(Q,{})})});let c=t.entries.value
+;return E(H,{page:`responses`,socket:s,status:c&&E(`span`,{children:j(`version`,{version:c.version})}),children:E(`main`,{class:`library ${n.value===null?``:`edits`}`,children:[E(`h1`,{class:`unseen`,children:j(`title`)}),c?E(ct,{library:t,open:n}):E(`p`,{class:`empty`,role:`alert`,children:M}),E(`div`,{class:`leaf`,children:c&&(n.value===null?E(`p`,{class:`empty`,children:j(`choose`)}):E(it,{library:t,name:n.value,open:n,saved:r},n.value))})]})})}
+function Q(){let e=(e,t)=>E(`button`,{type:`button`,"aria-pressed":Z()===(e!==``),onClick:()=>se({tab:e},{step:!0}),children:t})
+;return E(`div`,{class:`library-tabs`,children:[e(``,j(`title`)),e(`articles`,j(`articles`))]})}
+var ot=({name:e,wording:t})=>F([e,`/${t.shortcut??``}`,t.category,...Object.values(t.text)].join(` `))
+,st=(e,t)=>(e.wording.category??``).localeCompare(t.wording.category??``)||e.name.localeCompare(t.name)
+;function ct({library:e,open:t}){let n=N(``)
+,r=F(n.value)
+,M=(e.entries.value?.responses??[]).filter(e=>ot(e).includes(r)).sort(st)
+;return E(`div`,{class:`entries`,children:[E(Q,{}),E(`div`,{class:`row`,children:[E(`input`,{type:`search`,class:`field`,"aria-label":j(`find`),placeholder:j(`find`),onInput:({currentTarget:e})=>{n.value=e.value
+}}),E(T,{icon:ie,onClick:()=>{t.value=``
+},children:j(`new`)})]}),M.length===0&&E(`p`,{class:`empty`,children:j(`none`)}),E(`ul`,{children:M.map(({name:n,wording:r})=>E(`li`,{children:E(`button`,{type:`button`,"aria-current":t.value===n||void 0,onClick:()=>{t.value=n
+},children:[E(`span`,{class:`row`,children:[E(`b`,{class:`cut`,dir:`auto`,children:n}),r.shortcut&&E(`kbd`,{children:[`/`,r.shortcut]}),E(`span`,{class:`grow`}),E(`span`,{class:`soft small-text cut`,children:e.drafts.value.has(n)?j(`unsaved`):r.category})]}),E(`span`,{class:`soft cut`,dir:`auto`,children:I(r.text[``]??r.text.en??Object.values(r.text)[0]??``)}),r.effects&&E(`span`,{class:`soft small-text cut`,children:m(r.effects).map(k).join(` · `)})]})},n))})]})}
 var $=document.getElementById(`page`)
-;await t(navigator.languages,e),$&&n(i(function(){let e=f.value
-;return e?i(h,{who:e},e.agent):i(J,{})},{}),$);
+;await e(navigator.languages,r),$&&t(E(function(){let e=S.value
+;return e?E(at,{who:e},e.agent):E(B,{})},{}),$);

@@ -1,19 +1,15 @@
-import{C as e,En as t,S,Tt as w,cn as v,qr as h}from"./shared.js";import{f}from"./Fields.js";import{t as T}from"./EntryForm.js";import{i}from"./catalog.js";import{G as p,L as u,S as y,f as C,l,ot as m}from"./words.js";import{a,t as g}from"./Link.js";import{a as _,c,d,f as b,i as x,n,o,r,s,t as E}from"./rules.js";var D={words:o,from:o,add_tags:c,assign:_,say:s}
-,O={words:[`message`],snooze:[`message`,`entered`]}
-,k={verified:{verified:!0},sender:{sender:`machine`},assignment:{assignment:`unassigned`},snooze:{snooze:`1d`},dismiss:{dismiss:!0,when:`entered`}}
-,A=10
-;function j({stored:e,values:S}){let w=i(...r)
-;return t(`div`,{class:`rule-editor`,children:[t(`div`,{class:`rule-summary`,children:[t(`p`,{dir:`auto`,children:w&&x(S,w)}),t(d,{name:e.name,rule:S})]}),t(T,{stored:e,only:[`title`,`when`]}),w&&[`overdue`,`unattended`].includes(String(S.when))&&t(M,{catalog:w}),t(N,{kind:`if`,keys:n,stored:e,values:S}),t(N,{kind:`do`,keys:E,stored:e,values:S}),t(T,{stored:e,only:u.value?[`disabled`,`order`]:[`disabled`]})]})}
-function M({catalog:e}){let S=`reply_target`
-,w=[...e(`service`),...e(`channel`).filter(({values:e})=>S in e)]
-;return t(`section`,{children:[t(`p`,{class:`soft`,children:b(`target`,{label:l(`service`,[S])})}),t(`div`,{class:`row wrap`,children:w.slice(0,A).map(({section:e,name:w,title:v,values:h})=>t(g,{to:{section:e,name:w,field:S},children:[v,`: `,S in h?C(p(y(e),[S]),h[S]):b(`target.default`)]},`${e} ${w}`))})]})}
-function N({kind:i,keys:p,stored:y,values:C}){let g=a()
-,_=h([])
-,c=p.filter(t=>t in C||t===e.value.field||_.value.includes(t))
-;c.some(e=>!_.value.includes(e))&&(_.value=c);
-let d=e=>{g.put(y,{...C,...k[e]}),S({field:e})
+import{Br as e,b,tn as h,vt as S,y,yn as C}from"./shared.js";import{f}from"./Fields.js";import{t}from"./EntryForm.js";import{i}from"./catalog.js";import{a,t as u}from"./Link.js";import{L as d,l,ot as x}from"./words.js";import{a as m,c,f as g,i as _,l as v,n,o,p,r,s,t as w}from"./rules.js";var T={languages:s,words:o,from:o,add_tags:v,assign:m,say:c}
+,E={words:[`message`],snooze:[`message`,`entered`]}
+,D={verified:{verified:!0},sender:{sender:`machine`},assignment:{assignment:`unassigned`},snooze:{snooze:`1d`},dismiss:{dismiss:!0,when:`entered`}}
+;function O({stored:e,values:b}){let h=i(...r)
+;return C(`div`,{class:`rule-editor`,children:[C(`div`,{class:`rule-summary`,children:[C(`p`,{dir:`auto`,children:h&&_(b,h)}),C(g,{name:e.name,rule:b})]}),C(t,{stored:e,only:[`title`,`when`]}),[`overdue`,`unattended`].includes(String(b.when))&&C(`p`,{children:C(u,{to:{section:`queue`},children:p(`target`)})}),C(k,{kind:`if`,keys:n,stored:e,values:b}),C(k,{kind:`do`,keys:w,stored:e,values:b}),C(t,{stored:e,only:d.value?[`disabled`,`order`]:[`disabled`]})]})}
+function k({kind:i,keys:u,stored:m,values:c}){let g=a()
+,_=e([])
+,v=u.filter(e=>e in c||e===b.value.field||_.value.includes(e))
+;i===`do`&&v.length===0&&b.value.field===`languages`&&v.push(`queue`),v.some(e=>!_.value.includes(e))&&(_.value=v);
+let n=e=>{g.put(m,{...c,...D[e]}),y({field:e})
 }
-,x=e=>{g.put(y,m(C,e,void 0)),S({field:``}),_.value=c.filter(t=>t!==e)
+,o=e=>{g.put(m,x(c,e,void 0)),y({field:``}),_.value=v.filter(b=>b!==e)
 }
-;return t(`section`,{children:[t(`h2`,{children:b(i)}),(i===`do`||c.length===0)&&t(`p`,{class:`soft`,children:b(i===`do`?`do.help`:`if.none`)}),c.map(e=>t(`div`,{class:`rule-part`,children:[t(T,{stored:y,only:[e],controls:D}),t(f,{label:l(`rule`,[e]),onRemove:()=>x(e)})]},e)),t(`div`,{class:`row wrap`,role:`group`,"aria-label":b(`${i}.add`),children:p.filter(e=>!c.includes(e)&&(O[e]?.includes(String(C.when))??(u.value||e!==`if`&&e!==`set`))).map(e=>t(w,{small:!0,icon:v,onClick:()=>d(e),children:l(`rule`,[e])},e))})]})}
-export{j as default};
+;return C(`section`,{children:[C(`h2`,{children:p(i)}),(i===`do`||v.length===0)&&C(`p`,{class:`soft`,children:p(i===`do`?`do.help`:`if.none`)}),v.map(e=>C(`div`,{class:`rule-part`,children:[C(t,{stored:m,only:[e],controls:T}),C(f,{label:l(`rule`,[e]),onRemove:()=>o(e)})]},e)),C(`div`,{class:`row wrap`,role:`group`,"aria-label":p(`${i}.add`),children:u.filter(e=>!v.includes(e)&&(E[e]?.includes(String(c.when))??(d.value||e!==`if`&&e!==`set`))).map(e=>C(S,{small:!0,icon:h,onClick:()=>n(e),children:l(`rule`,[e])},e))})]})}
+export{O as default};

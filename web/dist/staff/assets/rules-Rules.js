@@ -1,30 +1,24 @@
-import{En as e,Tt as t,_n as C,an as I,ci as m,cn as v,ft as o,kt as s,pt as c,qr as g,vt as L,xn as y,yn as N,zt as p}from"./shared.js";import{i,t as h}from"./catalog.js";import{F,_,a,d,k,q}from"./words.js";import{a as S,n,t as w}from"./Link.js";import{t as T}from"./name.js";import{t as E}from"./Loaded.js";import{t as D}from"./Prose.js";import{t as O}from"./Sheet.js";import{t as b}from"./Tile.js";import{i as A,t as j}from"./NewEntry.js";import{d as M,f,i as P,l,r,u}from"./rules.js";var R=`rule`
-,z=[{id:`refunds`,icon:C,field:`assign`,values:{}},{id:`share`,icon:I,field:`assign`,values:{when:`entered`}},{id:`overdue`,icon:s,field:`mention`,values:{when:`overdue`}},{id:`notices`,icon:N,field:`from`,values:{when:`entered`,dismiss:!0}}]
-,B=({values:e})=>Number(e.order??100)
-;async function V(e){let t=await k(R,{cursor:e})
-,C=t.entries.map(({name:e,values:C})=>({section:R,name:e,version:t.version,base:C}))
-;return t.cursor?[...C,...await V(t.cursor)]:C}
-function H(){let C=S()
-,I=c(V,``,_.value)
-,s=i(...r)
-,N=g(!1)
-,{error:k,run:H}=o(a)
-,U=h(I.data.value??[],C.entries.value)(R).toSorted((e,t)=>B(e)-B(t)||(e.name<t.name?-1:1))
-,W=Math.max(0,...U.map(B))+10
-,G=async(e,t)=>{let I=await A(C,R,T(R,e))
-;return C.put(I,{title:e,order:W,...t}),I.name}
-,K=async()=>{let e=[await u(C,f(`example.refunds.tag`))]
-;return await G(f(`example.refunds.first`),{when:`message`,words:l(f(`example.refunds.words`)),add_tags:e}),G(f(`example.refunds.second`),{when:`entered`,has_tags:e,order:W+10})}
-,x=async({id:e,field:t,values:C})=>{let I=f(e===`overdue`?`example.overdue.title`:`example.${e}`)
-;n({section:R,name:await(e===`refunds`?K():G(I,C)),field:t})
+import{Br as e,Mt as x,Qt as b,St as N,Ut as m,dt as g,fn as o,it as s,mn as c,ti as l,tn as P,un as _,vt as A,yn as M}from"./shared.js";import{i}from"./catalog.js";import{F,a,d,q as v}from"./words.js";import{a as y,n,t}from"./Link.js";import{t as S}from"./name.js";import{t as C}from"./Loaded.js";import{t as w}from"./Prose.js";import{t as T}from"./Sheet.js";import{t as E}from"./Tile.js";import{i as D,t as O}from"./NewEntry.js";import{d as k,f,i as j,p,r,u}from"./rules.js";import{t as h}from"./stored.js";var I=`rule`
+,L=[{id:`language`,icon:m,field:`languages`,values:{when:`message`}},{id:`refunds`,icon:_,field:`assign`,values:{}},{id:`share`,icon:b,field:`assign_up_to`,values:{}},{id:`overdue`,icon:N,field:`mention`,values:{when:`overdue`}},{id:`notices`,icon:o,field:`from`,values:{when:`entered`,dismiss:!0}}]
+;function R(){let b=y()
+,{stored:N,rules:m,order:o}=h()
+,_=i(...r)
+,R=e(!1)
+,{error:z,run:B}=s(a)
+,V=async(e,x)=>{let N=await D(b,I,S(I,e))
+;return b.put(N,{title:e,order:o,...x}),N.name}
+,H=async()=>{let e=[await k(b,p(`example.refunds.tag`))]
+;return await V(p(`example.refunds.first`),{when:`message`,words:u(p(`example.refunds.words`)),add_tags:e}),V(p(`example.refunds.second`),{when:`entered`,has_tags:e,order:o+10})}
+,U=async({id:e,field:x,values:b})=>{if(e===`share`)return n({section:`queue`,field:x});let N=p(e===`overdue`?`example.overdue.title`:`example.${e}`)
+;n({section:I,name:await(e===`refunds`?H():V(N,b)),field:x})
 }
-,J=(e,t)=>{let I=U.filter(t=>t!==e).toSpliced(t,0,e)
-;for(let[e,t]
-of I.entries())C.put(t,{...t.values,order:10*(e+1)})
+,W=(e,x)=>{let N=m.filter(x=>x!==e).toSpliced(x,0,e)
+;for(let[e,x]
+of N.entries())b.put(x,{...x.values,order:10*(e+1)})
 }
-,Y=(I,m)=>{let{name:v,title:o,values:c}=I
-,g={bare:!0,small:!0}
-;return e(`li`,{children:[e(`div`,{class:`row`,children:[e(w,{to:{section:R,name:v},class:`cut`,dir:`auto`,children:o}),e(`span`,{class:`grow soft`,children:q(c.disabled)&&f(`off`)}),e(t,{...g,icon:y,iconLabel:f(`up`,{title:o}),disabled:m===0,onClick:()=>J(I,m-1)}),e(t,{...g,icon:y,class:`down`,iconLabel:f(`down`,{title:o}),disabled:m===U.length-1,onClick:()=>J(I,m+1)}),e(t,{...g,icon:p,iconLabel:f(`delete`,{title:o}),onClick:()=>C.put(I,void 0)})]}),e(`p`,{dir:`auto`,children:s&&P(c,s)}),e(M,{name:v,rule:c})]},v)}
-,X=e(t,{small:!0,icon:v,onClick:()=>N.value=!0,children:f(`new`)})
-;return e(O,{title:d(R),actions:X,children:[e(D,{section:R,path:[],schema:F(R)}),e(E,{resource:I,children:()=>e(m,{children:[U.length>0&&e(`ol`,{class:`rule-list`,children:U.map(Y)}),e(`h2`,{children:f(`examples`)}),e(`div`,{class:`admin-choice-tiles`,children:z.map(t=>e(b,{icon:t.icon,title:f(`example.${t.id}`),detail:f(`example.${t.id}.detail`),onSelect:()=>H(()=>x(t))},t.id))})]})}),e(L,{text:k.value}),N.value&&e(j,{section:R,preset:{title:``,values:async()=>({when:`message`,order:W})},onClose:()=>N.value=!1})]})}
-export{H as default};
+,G=(e,N)=>{let{name:g,title:o,values:s}=e
+,l={bare:!0,small:!0}
+;return M(`li`,{children:[M(`div`,{class:`row`,children:[M(t,{to:{section:I,name:g},class:`cut`,dir:`auto`,children:o}),M(`span`,{class:`grow soft`,children:v(s.disabled)&&p(`off`)}),M(A,{...l,icon:c,iconLabel:p(`up`,{title:o}),disabled:N===0,onClick:()=>W(e,N-1)}),M(A,{...l,icon:c,class:`down`,iconLabel:p(`down`,{title:o}),disabled:N===m.length-1,onClick:()=>W(e,N+1)}),M(A,{...l,icon:x,iconLabel:p(`delete`,{title:o}),onClick:()=>b.put(e,void 0)})]}),M(`p`,{dir:`auto`,children:_&&j(s,_)}),M(f,{name:g,rule:s})]},g)}
+,K=M(A,{small:!0,icon:P,onClick:()=>R.value=!0,children:p(`new`)})
+;return M(T,{title:d(I),actions:K,children:[M(w,{section:I,path:[],schema:F(I)}),M(C,{resource:N,children:()=>M(l,{children:[m.length>0&&M(`ol`,{class:`rule-list`,children:m.map(G)}),M(`h2`,{children:p(`examples`)}),M(`div`,{class:`admin-choice-tiles`,children:L.map(e=>M(E,{icon:e.icon,title:p(`example.${e.id}`),detail:p(`example.${e.id}.detail`),onSelect:()=>B(()=>U(e))},e.id))})]})}),M(g,{text:z.value}),R.value&&M(O,{section:I,preset:{title:``,values:async()=>({when:`message`,order:o})},onClose:()=>R.value=!1})]})}
+export{R as default};

@@ -649,7 +649,7 @@ function to(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFul
 ;return ua(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
 function no(e,t=Date.now()){let n=ga(t,e)
 ;return n===0?pa(e):Math.abs(n)===1?`${_a(n)} ${pa(e)}`:`${n>0&&n<7?ua(`weekday`,{weekday:`short`}).format(new Date(e)):to(e,t)} ${pa(e)}`}
-var ro={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.joinedHidden":`{name} joined, hidden from the customer`,"event.importedEnd":`Closed in the previous system`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: the snooze has ended`,"event.unparked.failed":`Open again: a reply was not delivered`,"event.unparked.related":`Open again`,"event.waitsAgain":`The customer needs a reply again`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_failed":`The forward did not reach its recipient`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.create":`Create the tag “{tag}”`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.actionOpen":`Still open: an action is running or needs approval. Wait for it, or approve or decline it first.`,"refused.uploadRunning":`Still open: a file is being uploaded. Try again when it has been sent.`,"refused.unreadMessages":`Still open: the customer has just written, or an action has failed. Read what is new first.`,"refused.unreadReply":`Not sent: an action has failed, or the customer has just written. Read what is new first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+var ro={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.joinedHidden":`{name} joined, hidden from the customer`,"event.importedEnd":`Closed in the previous system`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: the snooze has ended`,"event.unparked.failed":`Open again: a reply was not delivered`,"event.unparked.related":`Open again`,"event.waitsAgain":`The customer needs a reply again`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_failed":`The forward did not reach its recipient`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.create":`Create the tag “{tag}”`,"tags.save":`Create`,"tags.priority":`Priority`,"tags.priority.about":`Conversations with a higher number come first. With 0, the tag is only a label.`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This team or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or team is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`This chat cannot be snoozed, because a later reply would not reach the customer.`,"refused.actionOpen":`Still open: an action is running or needs approval. Wait for it, or approve or decline it first.`,"refused.uploadRunning":`Still open: a file is being uploaded. Try again when it has been sent.`,"refused.unreadMessages":`Still open: the customer has just written, or an action has failed. Read what is new first.`,"refused.unreadReply":`Not sent: an action has failed, or the customer has just written. Read what is new first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`In the inbox`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
 ,io=[`en`,`de`]
 ,V=pi(ro,{de:()=>B(()=>import(`./staff-de.js`),[],import.meta.url)})
 ;function H(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
@@ -1208,29 +1208,31 @@ var og=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
 ;return e?.showModal(),()=>{a.current=!1,e?.close()
 }},[]),Q(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
 },children:r})}
-function cg({title:e,action:t,disabled:n,error:r,isFinal:i,extra:a,onSubmit:o,onClose:s,children:c}){return Q(sg,{label:e,class:`form-dialog`,onClose:s,children:Q(`form`,{onSubmit:e=>{e.preventDefault(),n||o?.(new FormData(e.currentTarget))
+function cg({title:e,action:t,disabled:n,error:r,isFinal:i,extra:a,onSubmit:o,onClose:s,children:c}){return Q(sg,{label:e,class:`form-dialog`,onClose:s,children:Q(`form`,{onSubmit:e=>{e.preventDefault(),e.stopPropagation(),n||o?.(new FormData(e.currentTarget))
 },children:[Q(`h2`,{children:e}),c,Q(lg,{text:r}),Q(`div`,{class:`row actions`,children:[a,!i&&Q(mh,{onClick:s,children:V(t?`form.cancel`:`form.close`)}),t&&Q(mh,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
 var lg=({text:e})=>e?Q(`p`,{class:`error-line`,role:`alert`,children:e}):null
 ;function ug({onSelect:e,detail:t,status:n,children:r,...i}){return Q(`label`,{class:`option`,children:[Q(`input`,{type:`radio`,...i,onChange:e}),Q(`span`,{class:`grow`,children:[Q(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Q(`span`,{class:`small-text soft`,children:t})]}),n&&Q(`span`,{class:`small-text soft`,children:n})]})}
 var dg=600
 ,fg=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
-,pg=L(e=>e)
-,mg=()=>z.value.toLowerCase().startsWith(`de`)
-;sr(()=>{mg()&&B(()=>import(`./server-de.js`).then(e=>()=>pg.value=function(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(fg).join(`(.*?)`)}$`,`s`),text:t}))
+,pg=[[/\bqueue(s?)\b(?! is full| announcements| position| the customer| has reached)/g,`team$1`],[/\b(in|entering) the team\b(?! inbox|'s)/g,`$1 the queue`],[/\bteam in which (.+?) wait\b/g,`team for which $1 wait`],[/\bteam to wait in\b/g,`team to wait for`],[/\bworkbin/g,`folder`],[/\bdisposition/g,`outcome`],[/\bpark(?:e(d)|(s))?\b/g,`snooze$1$2`],[/\bteam inbox/g,`inbox`],[/the whole team's/g,`everybody's`]]
+,mg=e=>e.split(/(`[^`]*`|\[[^\]]*\]|\w+[._]\w[\w.]*)/).map((e,t)=>t%2==1?e:pg.reduce((e,[t,n])=>e.replace(t,n),e)).join(``)
+,hg=L(e=>e)
+,gg=()=>z.value.toLowerCase().startsWith(`de`)
+;sr(()=>{gg()&&B(()=>import(`./server-de.js`).then(e=>()=>hg.value=function(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(fg).join(`(.*?)`)}$`,`s`),text:t}))
 ;return function e(n){if(n.length>dg)return n;for(let{pattern:r,text:i}
 of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}(e.default)),[],import.meta.url).then(e=>e?.(),()=>{})
 });
-var hg=e=>mg()?pg.value(e):e
-,gg=e=>hg(e)===e?`en`:z.value
-,_g={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,action_open:`refused.actionOpen`,upload_running:`refused.uploadRunning`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
-;function e_(e){let t=e.code&&_g[e.code]
+var _g=e=>gg()?hg.value(e):mg(e)
+,e_=e=>_g(e)===e?`en`:z.value
+,t_={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,action_open:`refused.actionOpen`,upload_running:`refused.uploadRunning`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
+;function n_(e){let t=e.code&&t_[e.code]
 ;if(t)return V(t);let n=e.code===`malformed_field`||e.code===`too_large`
 ,r=e.field&&(e.field!==`text`||e.detail?.includes(`masked`))
-;return n&&r&&hg(e.detail??``)||ca(e)}
-var t_=(e,t=e_)=>e instanceof W?t(e.details):String(e)
-,n_=class{constructor(e){this.data=L(null),this.problem=L(null),this.generation=0,this.read=e
+;return n&&r&&_g(e.detail??``)||ca(e)}
+var r_=(e,t=n_)=>e instanceof W?t(e.details):String(e)
+,i_=class{constructor(e){this.data=L(null),this.problem=L(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
 let{generation:e}=this
@@ -1243,147 +1245,147 @@ return}await so(Math.max(n.retryAfterMs,oo(t)))
 cancel(){this.generation+=1
 }
 }
-;function r_(e,t,n=null){let r=st(()=>new n_(e),[t])
+;function a_(e,t,n=null){let r=st(()=>new i_(e),[t])
 ;return P(()=>(r.load(),()=>r.cancel()),[r,n]),r}
-function i_(e=e_){let t=R(!1)
+function o_(e=n_){let t=R(!1)
 ,n=R(``)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
-try{return await r(),!0}catch(t){return n.value=t_(t,e),!1}finally{t.value=!1
+try{return await r(),!0}catch(t){return n.value=r_(t,e),!1}finally{t.value=!1
 }}}}
-function a_(e){let t=L(null)
+function s_(e){let t=L(null)
 ,n=!1
 ,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
 ;return setTimeout(r),e=>{r();
 let{value:n}=t
 ;return n===`failed`?Q(`p`,{class:`error-line`,role:`alert`,children:V(`part.failed`)}):n&&Q(n,{...e})}}
-var o_=a_(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
+var c_=s_(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
 ;return{Step:e}},__vite__mapDeps([0,1,2]),import.meta.url)).Step)
-,s_=a_(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+,l_=s_(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
 ;return{PasswordDialog:e}},__vite__mapDeps([0,1,2]),import.meta.url)).PasswordDialog)
-,c_=a_(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+,u_=s_(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
 ;return{SecondFactorDialog:e}},__vite__mapDeps([0,1,2]),import.meta.url)).SecondFactorDialog)
-;function l_(){let e=J.value?.nick??J.value?.agent??``
+;function d_(){let e=J.value?.nick??J.value?.agent??``
 ,t=R(!1)
 ,n=R(null)
 ,r=()=>n.value=null
-;return P(()=>void rg(),[]),Q(`div`,{class:`self`,children:[Q(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Q(gh,{name:e,highlighted:!0})}),Q(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Q(`p`,{children:Q(`b`,{dir:`auto`,children:e})}),t.value&&Q(u_,{}),Q(mh,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Q(mh,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Q(mh,{small:!0,onClick:()=>void mu(),children:V(`self.signOut`)})]}),n.value===`password`&&Q(s_,{onClose:r}),n.value===`secondFactor`&&Q(c_,{onClose:r})]})}
-function u_(){let e=R(``)
-,t=t=>{e.value=``,ag(t||null).catch(t=>e.value=t_(t))
+;return P(()=>void rg(),[]),Q(`div`,{class:`self`,children:[Q(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Q(gh,{name:e,highlighted:!0})}),Q(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Q(`p`,{children:Q(`b`,{dir:`auto`,children:e})}),t.value&&Q(f_,{}),Q(mh,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Q(mh,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Q(mh,{small:!0,onClick:()=>void mu(),children:V(`self.signOut`)})]}),n.value===`password`&&Q(l_,{onClose:r}),n.value===`secondFactor`&&Q(u_,{onClose:r})]})}
+function f_(){let e=R(``)
+,t=t=>{e.value=``,ag(t||null).catch(t=>e.value=r_(t))
 }
 ;return Q(S,{children:[Q(hh,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:io.map(e=>({value:e,label:new Intl.DisplayNames(e,{type:`language`}).of(e)??e})),value:ci.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Q(lg,{text:e.value})]})}
-var d_=5e3
-,f_=L(ic.now())
-,p_=L(!0)
+var p_=5e3
 ,m_=L(ic.now())
-;function h_(e){let t=Date.now()
+,h_=L(!0)
+,g_=L(ic.now())
+;function __(e){let t=Date.now()
 ,n=()=>{let n=e()
-;p_.value=Date.now()-(n||t)<d_,n&&(m_.value=n+ic.skew),p_.value&&(f_.value=ic.now())
+;h_.value=Date.now()-(n||t)<p_,n&&(g_.value=n+ic.skew),h_.value&&(m_.value=ic.now())
 }
 ;n();
 let r=setInterval(n,1e3)
 ;return()=>clearInterval(r)}
-var g_=e=>Math.max(0,Math.floor((f_.value-Date.parse(e))/1e3))
-,__=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
-;function e1(e){let[t,n]=__.find(([,t])=>e>=t)??[`seconds`,1]
+var e1=e=>Math.max(0,Math.floor((m_.value-Date.parse(e))/1e3))
+,t1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
+;function n1(e){let[t,n]=t1.find(([,t])=>e>=t)??[`seconds`,1]
 ;return V(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
-function t1(e){let t=__.findIndex(([,t])=>e>=t)
-,[n,r]=[__[t],__[t+1]]
-;return!n||!r||e%n[1]<r[1]?e1(e):`${e1(e)} ${e1(e%n[1])}`}
-function n1(e){let t=Math.round(e)>=3600
+function r1(e){let t=t1.findIndex(([,t])=>e>=t)
+,[n,r]=[t1[t],t1[t+1]]
+;return!n||!r||e%n[1]<r[1]?n1(e):`${n1(e)} ${n1(e%n[1])}`}
+function i1(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
 ,[a,o]=[V(`wait.${n}`,{count:Math.floor(i/60)}),V(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
-var r1=e=>e===`inbox`||e===`contacts`
-,i1=()=>hl.value||!!J.value?.roles?.includes(`agent`)
-,a1=[{page:`inbox`,icon:ch,word:`page.inbox`},{page:`contacts`,icon:uh,word:`page.contacts`,isShown:i1},{page:`watch`,icon:gf,word:`page.watch`,isShown:()=>hl.value},{page:`reports`,icon:ep,word:`page.reports`},{page:`responses`,icon:am,word:`page.responses`,isShown:()=>hl.value||gl.value},{page:`admin`,icon:tp,word:`page.admin`,isShown:()=>gl.value}]
-,o1=e=>new URL(e||`.`,tc).href
-,s1=e=>`${o1(``)}?${new URLSearchParams(e)}`
-,c1=`holdfast-desk`
-,l1=`holdfast-beside`
-;function u1(){try{return window.opener?.name===c1}catch{return!1}}
-function d1(e,t,n=!0){return r1(t)?r1(e)?{href:`#${t}`,target:void 0}:{href:`${o1(``)}#${t}`,target:n||u1()?c1:void 0,onClick:({currentTarget:e})=>{u1()&&(e.search=window.opener.location.search)
-}}:{href:o1(t),target:r1(e)&&n?l1:void 0}}
-function f1({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return P(()=>h_(()=>t.lastReceivedAt),[t]),P(()=>{r1(e)&&(window.name=c1)
-},[e]),Q(`div`,{class:`staff ${a??``}`,children:[Q(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Q(mf,{class:`mark`}),a1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Q(`a`,{...d1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Q(n,{size:`large`}),Q(`span`,{children:V(r)})]},t)),Q(l_,{})]}),o,Q(`footer`,{class:`status ${p_.value?``:`lost`}`,children:[n,Q(`span`,{class:`grow`}),r&&Q(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Q(`kbd`,{children:`?`})]}),Q(p1,{state:t.state.value})]})]})}
-function p1({state:e}){let t=ma(m_.value)
-;return Q(S,{children:[Q(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Q(`span`,{class:`dot ${p_.value?`on`:``}`}),V(p_.value?`status.current`:`status.lost`,{time:t})]}),Q(`span`,{class:`unseen`,role:`status`,children:p_.value?``:V(`status.away`)})]})}
-var m1=`popup-`
-,h1=500
-,g1=()=>window.parent!==window
-,_1=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
-,e0=45e3
-,t0=1e3
-,n0=()=>Y(`GET /v1/sign-in`,{timeoutMs:e0})
-;async function r0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+var a1=e=>e===`inbox`||e===`contacts`
+,o1=()=>hl.value||!!J.value?.roles?.includes(`agent`)
+,s1=[{page:`inbox`,icon:ch,word:`page.inbox`},{page:`contacts`,icon:uh,word:`page.contacts`,isShown:o1},{page:`watch`,icon:gf,word:`page.watch`,isShown:()=>hl.value},{page:`reports`,icon:ep,word:`page.reports`},{page:`responses`,icon:am,word:`page.responses`,isShown:()=>hl.value||gl.value},{page:`admin`,icon:tp,word:`page.admin`,isShown:()=>gl.value}]
+,c1=e=>new URL(e||`.`,tc).href
+,l1=e=>`${c1(``)}?${new URLSearchParams(e)}`
+,u1=`holdfast-desk`
+,d1=`holdfast-beside`
+;function f1(){try{return window.opener?.name===u1}catch{return!1}}
+function p1(e,t,n=!0){return a1(t)?a1(e)?{href:`#${t}`,target:void 0}:{href:`${c1(``)}#${t}`,target:n||f1()?u1:void 0,onClick:({currentTarget:e})=>{f1()&&(e.search=window.opener.location.search)
+}}:{href:c1(t),target:a1(e)&&n?d1:void 0}}
+function m1({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return P(()=>__(()=>t.lastReceivedAt),[t]),P(()=>{a1(e)&&(window.name=u1)
+},[e]),Q(`div`,{class:`staff ${a??``}`,children:[Q(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Q(mf,{class:`mark`}),s1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Q(`a`,{...p1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Q(n,{size:`large`}),Q(`span`,{children:V(r)})]},t)),Q(d_,{})]}),o,Q(`footer`,{class:`status ${h_.value?``:`lost`}`,children:[n,Q(`span`,{class:`grow`}),r&&Q(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Q(`kbd`,{children:`?`})]}),Q(h1,{state:t.state.value})]})]})}
+function h1({state:e}){let t=ma(g_.value)
+;return Q(S,{children:[Q(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Q(`span`,{class:`dot ${h_.value?`on`:``}`}),V(h_.value?`status.current`:`status.lost`,{time:t})]}),Q(`span`,{class:`unseen`,role:`status`,children:h_.value?``:V(`status.away`)})]})}
+var g1=`popup-`
+,_1=500
+,e0=()=>window.parent!==window
+,t0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+,n0=45e3
+,r0=1e3
+,i0=()=>Y(`GET /v1/sign-in`,{timeoutMs:n0})
+;async function a0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function i0(e){if(!isSecureContext)return{reason:`insecure`};if(g1())return a0(e);let t=await o0(e,U())
+async function o0(e){if(!isSecureContext)return{reason:`insecure`};if(e0())return s0(e);let t=await c0(e,U())
 ;return`reason`in t?t:(K.set(`sso`,t.pending),location.assign(t.url),null)}
-async function a0(e){let t=_1()
-;if(!t)return{reason:`blocked`};let n=await o0(e,m1+U())
+async function s0(e){let t=t0()
+;if(!t)return{reason:`blocked`};let n=await c0(e,g1+U())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
 let r=await function(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
 ,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-,i=setInterval(()=>e.closed&&n(null),h1)
+,i=setInterval(()=>e.closed&&n(null),_1)
 ;addEventListener(`message`,r)
 })}(t)
-;return r?c0(r,n.pending,lu):{reason:`denied`}}
-async function o0(e,t){let n=await n0().catch(()=>null)
+;return r?u0(r,n.pending,lu):{reason:`denied`}}
+async function c0(e,t){let n=await i0().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
 ;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[U(),U()+U()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:tc.href,scope:r.scope,state:t,nonce:i,code_challenge:await r0(a),code_challenge_method:`S256`,...q.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:tc.href,scope:r.scope,state:t,nonce:i,code_challenge:await a0(a),code_challenge_method:`S256`,...q.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
-async function s0(){let e=new URLSearchParams(location.search)
+async function l0(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
 ;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=K.get(`sso`)
 ;K.remove(`sso`),history.replaceState(null,``,t?.page??tc.href);
-let n=await c0(e,t,cu)
+let n=await u0(e,t,cu)
 ;n&&K.set(`ssoFailure`,n),location.reload()
 }
-async function c0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+async function u0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,t0)};try{return n(await Y(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:tc.href,device:nu()},timeoutMs:e0})),q.remove(`signedOut`),null}catch(e){return!(e instanceof W)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:ao(e.message)}}}
-var l0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
-,u0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,d0=pi(l0,{de:async()=>({default:u0})})
-,f0=e=>e&&{text:d0(e.reason),detail:e.detail}
-;function p0(){let e=nl.value
-;return Q(`main`,{class:`sign-in`,children:Q(`div`,{class:`methods`,children:[Q(mf,{class:`mark`}),!e&&Q(`h1`,{children:V(`signIn.title`)}),e?Q(o_,{step:e}):Q(m0,{})]})})}
-function m0(){let{value:e}=R(rl())
-;return P(()=>{e&&s0()
-},[e]),e?Q(`p`,{role:`status`,children:d0(`finishing`)}):Q(h0,{})}
-function h0(){let e=R(q.get(`methods`))
+;if(s&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,r0)};try{return n(await Y(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:tc.href,device:nu()},timeoutMs:n0})),q.remove(`signedOut`),null}catch(e){return!(e instanceof W)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:ao(e.message)}}}
+var d0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,f0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,p0=pi(d0,{de:async()=>({default:f0})})
+,m0=e=>e&&{text:p0(e.reason),detail:e.detail}
+;function h0(){let e=nl.value
+;return Q(`main`,{class:`sign-in`,children:Q(`div`,{class:`methods`,children:[Q(mf,{class:`mark`}),!e&&Q(`h1`,{children:V(`signIn.title`)}),e?Q(c_,{step:e}):Q(g0,{})]})})}
+function g0(){let{value:e}=R(rl())
+;return P(()=>{e&&l0()
+},[e]),e?Q(`p`,{role:`status`,children:p0(`finishing`)}):Q(_0,{})}
+function _0(){let e=R(q.get(`methods`))
 ,t=R(null)
-;P(()=>{t.value=f0(function(){let e=K.get(`ssoFailure`)
-;return K.remove(`ssoFailure`),e}()),_o(n0).then(t=>{q.set(`methods`,t),e.value=t
+;P(()=>{t.value=m0(function(){let e=K.get(`ssoFailure`)
+;return K.remove(`ssoFailure`),e}()),_o(i0).then(t=>{q.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
 ,r=_l.value
-,i=r&&(r===`sign_out_unconfirmed`?d0(`unconfirmed`):e_({code:r}))
-,a=Q(g0,{onForgot:async()=>{nl.value={kind:`forgot`,byEmail:!!(await n0().catch(()=>e.peek()))?.password_reset}
+,i=r&&(r===`sign_out_unconfirmed`?p0(`unconfirmed`):n_({code:r}))
+,a=Q(ev,{onForgot:async()=>{nl.value={kind:`forgot`,byEmail:!!(await i0().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
-;return Q(S,{children:[Q(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Q(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Q(mh,{primary:r===0,onClick:async()=>t.value=f0(await i0(e)),children:d0(`continue`,{title:n})},e)),n.length>0&&!o&&Q(`p`,{class:`or soft`,children:d0(`or`)}),o?Q(`details`,{children:[Q(`summary`,{class:`soft`,children:d0(`admins`)}),a]}):a]})}
-function g0({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
+;return Q(S,{children:[Q(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Q(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Q(mh,{primary:r===0,onClick:async()=>t.value=m0(await o0(e)),children:p0(`continue`,{title:n})},e)),n.length>0&&!o&&Q(`p`,{class:`or soft`,children:p0(`or`)}),o?Q(`details`,{children:[Q(`summary`,{class:`soft`,children:p0(`admins`)}),a]}):a]})}
+function ev({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
 try{await ru(i(`agent`).trim(),i(`password`))
-}catch(e){n(!(e instanceof W)||e.status===0?V(`signIn.silent`):e_(e.details)),r.value=!1
+}catch(e){n(!(e instanceof W)||e.status===0?V(`signIn.silent`):n_(e.details)),r.value=!1
 }}
 ;return Q(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
 },children:[Q(hh,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Q(hh,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Q(mh,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Q(mh,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
-var _0=4
-,ev=24e4
-,tv=class{constructor(e,t,n=``){this.uploads=L([]),this.limits=L(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+var tv=4
+,nv=24e4
+,rv=class{constructor(e,t,n=``){this.uploads=L([]),this.limits=L(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1401,7 +1403,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:U(),sent:0})),this.ru
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),tc).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+ev}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+nv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1409,12 +1411,12 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=_0&&e.status)throw e;a(0)
+,o=e=>{if(i++>=tv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,nv=class extends _s{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=L([]),this.parties=L(new Map),this.outbox=L([]),this.typists=L(new Map),this.answers=L(new Map),this.originals=L(new Map),this.read=L(0),this.files=e.token?new tv(this.session,((e,t)=>({call:rc.request,token:t,upload:({id:n,file:r,audience:i,response:a,guard:o},s,c)=>{let l=`POST /v1/sessions/{session}/${a?`response-files`:`files`}`
+,iv=class extends _s{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=L([]),this.parties=L(new Map),this.outbox=L([]),this.typists=L(new Map),this.answers=L(new Map),this.originals=L(new Map),this.read=L(0),this.files=e.token?new rv(this.session,((e,t)=>({call:rc.request,token:t,upload:({id:n,file:r,audience:i,response:a,guard:o},s,c)=>{let l=`POST /v1/sessions/{session}/${a?`response-files`:`files`}`
 ,u={id:n,...a?{response:a}:{audience:i,name:s},...o&&{unless_answered:!0,...o}}
 ;return rc.upload(l,()=>({token:t(),path:{session:e},query:u,file:r}),c)}}))(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
@@ -1435,15 +1437,15 @@ publish(){an(()=>{this.parties.value=this.partyMap,this.typists.value=this.typin
 })
 }
 }
-,rv=9e5
-;function iv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?lo(i,n):i]))
+,av=9e5
+;function ov(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?lo(i,n):i]))
 ;if(t?.startsWith(`envelope.`)&&`envelope`in e&&e.envelope){let r=t.slice(9)
 ,i=e.envelope[r]
 ,a=lo([i].flat().join(`, `),n)
 ;return{...e,envelope:{...e.envelope,[r]:Array.isArray(i)?a.split(`, `):a}}}if(t===`cc`&&`cc`in e)return{...e,cc:lo(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
 ;return r}return e.type===`action`&&e.step===`proposed`?{...e,bound:r(`bound`,e.bound)}:e.type===`joined`?{...e,party:{...e.party,nick:lo(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var av=e=>`envelope`in e&&e.envelope?.html?{...e,envelope:{...e.envelope,html:!1,html_omitted:`redacted`}}:e
-,ov=class extends nv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=L({})
+var sv=e=>`envelope`in e&&e.envelope?.html?{...e,envelope:{...e.envelope,html:!1,html_omitted:`redacted`}}:e
+,cv=class extends iv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=L({})
 }
 receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?ic.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
@@ -1456,61 +1458,61 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){/^(cc$|envelope\.)/.test(e.field??``)||super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?iv(t,e):t),e.of>0&&(this.eventList=this.eventList.map(av));
+redact(e){/^(cc$|envelope\.)/.test(e.field??``)||super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?ov(t,e):t),e.of>0&&(this.eventList=this.eventList.map(sv));
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
 }
 showOriginal(e){let{seq:t,until:n}=e
-,r=Math.min(Date.parse(n)-Date.now(),rv)
+,r=Math.min(Date.parse(n)-Date.now(),av)
 ;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
 hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,sv=`erased`
-,cv=6e4
-,lv=5e3
-,uv=/\.session\.([^.]+)\.(?:draft|out)\./
-,dv=[q,new G(`sessionStorage`,q.prefix)]
-,fv=new Set
-,pv=0
-;function mv(e){return fv.add(e),()=>void fv.delete(e)}
-function hv(e){let t=t=>t.includes(`.session.${e}.`)
+,lv=`erased`
+,uv=6e4
+,dv=5e3
+,fv=/\.session\.([^.]+)\.(?:draft|out)\./
+,pv=[q,new G(`sessionStorage`,q.prefix)]
+,mv=new Set
+,hv=0
+;function gv(e){return mv.add(e),()=>void mv.delete(e)}
+function _v(e){let t=t=>t.includes(`.session.${e}.`)
 ;for(let t
- of fv)t(e);
+ of mv)t(e);
 lc(t);
 for(let e
- of dv)for(let n
+ of pv)for(let n
  of e.keys(``).filter(t))e.remove(n);
 el()
 }
-function gv(e){hv(e),q.set(sv,e),q.remove(sv)
+function ey(e){_v(e),q.set(lv,e),q.remove(lv)
 }
-globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===q.prefix+sv&&t&&hv(JSON.parse(t))
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===q.prefix+lv&&t&&_v(JSON.parse(t))
 });
-var _v=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
-,ey=e=>e instanceof W&&e.code===`session_erased`
-;async function ty(e){await Y(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>ey(t)&&gv(e))
+var ty=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,ny=e=>e instanceof W&&e.code===`session_erased`
+;async function ry(e){await Y(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>ny(t)&&ey(e))
 }
-function ny(){let e=dv.flatMap(e=>e.keys(``).filter(t=>!(/(^|\.)desk\./.test(t)&&!t.includes(`desk.${J.peek()?.agent}.session.`))&&e.get(t)))
-;return new Set(e.flatMap(e=>uv.exec(e)?.[1]??[]))}
-async function ry(){pv=Date.now();
+function iy(){let e=pv.flatMap(e=>e.keys(``).filter(t=>!(/(^|\.)desk\./.test(t)&&!t.includes(`desk.${J.peek()?.agent}.session.`))&&e.get(t)))
+;return new Set(e.flatMap(e=>fv.exec(e)?.[1]??[]))}
+async function ay(){hv=Date.now();
 for(let e
- of ny())J.peek()&&await ty(e)
+ of iy())J.peek()&&await ry(e)
 }
-globalThis.addEventListener?.(`focus`,()=>Date.now()-pv>=cv&&ry());
-var iy={before:18e5,retry:6e4}
-,ay=1e3
-,oy=2**31-1
-,sy=class{constructor(e,t){this.state=L(`connecting`),this.models=L(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=X.done,this.socket=this.createSocket()
+globalThis.addEventListener?.(`focus`,()=>Date.now()-hv>=uv&&ay());
+var oy={before:18e5,retry:6e4}
+,sy=1e3
+,cy=2**31-1
+,ly=class{constructor(e,t){this.state=L(`connecting`),this.models=L(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=X.done,this.socket=this.createSocket()
 }
 createSocket(){return new ls({network:rc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=X.done,J.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:ay})}
-start(){this.socket.start(),this.scheduleRenewal(),ry()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:sy})}
+start(){this.socket.start(),this.scheduleRenewal(),ay()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1522,7 +1524,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new ov({session:e,store:this.options.store,isMe:e=>e.agent===J.value?.agent,token:()=>J.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new cv({session:e,store:this.options.store,isMe:e=>e.agent===J.value?.agent,token:()=>J.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1544,7 +1546,7 @@ this.options.onConnect?.()
 receive(e){e.token&&J.value?.agent===this.who.agent&&(lu({...J.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
-;if(t&&e.refused?.code===`session_erased`)gv(t);
+;if(t&&e.refused?.code===`session_erased`)ey(t);
 else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await Y(`GET /v1/agents/me`,{})
@@ -1554,18 +1556,18 @@ end(e){X.pending?X.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):X.
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(J.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(oy,Math.max(0,t-Math.min(iy.before,t/2)))
+,n=Math.min(cy,Math.max(0,t-Math.min(oy.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=J
 ;if(e){try{let t=await Y(`POST /v1/agents/me/token`,{body:{}})
 ;J.peek()===e&&lu({...e,...t})
-}catch(e){if(!(e instanceof W)||!e.retryable)return;await so(iy.retry)
+}catch(e){if(!(e instanceof W)||!e.retryable)return;await so(oy.retry)
 }this.scheduleRenewal()
 }}
 }
-,cy=8
-;function ly(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,uy=8
+;function dy(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
 ,a=ot(null)
 ,o=ot(null)
 ,s=ot(!1)
@@ -1576,112 +1578,104 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 ,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
 ,u=e.top-r-c
 ,d=e.bottom+r
-,f=n===`below`?d+c<=innerHeight-cy:u<=cy
-;t.left=`${Math.max(cy,Math.min(l,innerWidth-s-cy))}px`,t.top=`${f?d:Math.max(cy,u)}px`
+,f=n===`below`?d+c<=innerHeight-uy:u<=uy
+;t.left=`${Math.max(uy,Math.min(l,innerWidth-s-uy))}px`,t.top=`${f?d:Math.max(uy,u)}px`
 }
 ;return at(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function uy({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+function fy({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
 ,d=ut()
 ,f=i??`menu-${d}`
-,p=ly()
+,p=dy()
 ;return Q(S,{children:[Q(`span`,{ref:p.anchor,class:`opener`,children:Q(mh,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Q(t,{...n?{}:{size:`small`}}),n&&Q(`span`,{class:`word`,children:s??e})]})}),Q(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),dy(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),py(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function dy(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function py(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var fy=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&dy(t)
+var my=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&py(t)
 }
-,py=`system.deferred`
-,my=[`closed`,`unstaffed`,`full`,`slow`]
-,hy=e=>my.find(t=>t===e[py])
-,gy=e=>hy(e)!==void 0
-;function _y(e){let t=hy(e)
-;return t?V(`deferred.${t}`):null}
-var e2=e=>e&&e!==`Customer`?e:``
-,t2=(e,t)=>e2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,n2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,r2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>n2[e]??e).trim()
-,i2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
-,a2=({key:e})=>i2.has(e)
-,o2=e=>e.key===`Enter`&&!e.isComposing
-;function s2(e){let t=R(0)
+,hy={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,gy=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>hy[e]??e).trim()
+,_y=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,e2=({key:e})=>_y.has(e)
+,t2=e=>e.key===`Enter`&&!e.isComposing
+;function n2(e){let t=R(0)
 ,n=R(0)
-,{id:r,count:i,at:a=t,picks:o=o2,onPick:s,onDismiss:c,followsPointer:l}=e
+,{id:r,count:i,at:a=t,picks:o=t2,onPick:s,onDismiss:c,followsPointer:l}=e
 ,u=e=>Math.max(0,Math.min(e,i-1))
 ,d=e=>`${r}-${e}`
 ,f=u(a.value)
 ;return P(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
 },onKey(e){let t=u(a.peek())
-,n=i2.get(e.key)
+,n=_y.get(e.key)
 ;if(n)a.value=(t+n+i)%Math.max(1,i);
 else if(o(e))s(t,e);
 else if(e.key===`Escape`&&c)c();
 else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
 }})}}
-var c2=50
-;function l2(e,t){let n=r2(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=r2(`${e} ${t} ${r}`)
+var r2=50
+;function i2(e,t){let n=gy(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=gy(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=r2(t)
-,o=({label:e})=>r2(e)===a?0:1
-,s=({label:e})=>+!r2(e).startsWith(i)
+,a=gy(t)
+,o=({label:e})=>gy(e)===a?0:1
+,s=({label:e})=>+!gy(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var u2=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>r2(e)===r2(t)))
-;function d2({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ut()
+var a2=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>gy(e)===gy(t)))
+;function o2({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ut()
 ,u=R(!1)
-,{anchor:d,box:f}=ly({isOpen:u.value,hasAnchorWidth:!0})
+,{anchor:d,box:f}=dy({isOpen:u.value,hasAnchorWidth:!0})
 ,p=R(!1)
-,m=!p.value&&u2(n,r)!==void 0
-,h=l2(n,m?``:r)
-,g=h.slice(0,c2)
+,m=!p.value&&a2(n,r)!==void 0
+,h=i2(n,m?``:r)
+,g=h.slice(0,r2)
 ,_=e=>{let t=d.current?.value??r
-;return t===r?g[e]:l2(n,t)[0]}
+;return t===r?g[e]:i2(n,t)[0]}
 ,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
 ;at(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
 },[r]);
-let y=s2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+let y=n2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
 ,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
 ;return Q(`div`,{class:`labelled choose`,children:[Q(`label`,{class:`label`,for:l,children:t}),Q(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
 },onClick:()=>{p.value=!1,b(!0)
-},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!a2(e))||(a2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
-}}),Q(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Q(`div`,{...y.option(t),"data-value":e.value,children:[Q(`span`,{class:`cut`,dir:`auto`,children:e.label}),Q(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>c2)&&Q(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Q(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function f2(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!e2(e))||(e2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Q(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Q(`div`,{...y.option(t),"data-value":e.value,children:[Q(`span`,{class:`cut`,dir:`auto`,children:e.label}),Q(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>r2)&&Q(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Q(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function s2(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var p2=L(f2())
-;addEventListener(`popstate`,()=>p2.value=f2());
-function m2(e,{step:t=!1}={}){let n=Object.entries({...p2.peek(),...e}).filter(([,e])=>e!==``)
+var c2=L(s2())
+;addEventListener(`popstate`,()=>c2.value=s2());
+function l2(e,{step:t=!1}={}){let n=Object.entries({...c2.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),p2.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),c2.value=Object.fromEntries(n)
 }
-function h2(e,t=()=>m2(e,{step:!0})){let n=Object.entries({...p2.value,...e}).filter(([,e])=>e!==``)
+function u2(e,t=()=>l2(e,{step:!0})){let n=Object.entries({...c2.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var g2=100
-,_2=3e3
-,e4=nr(()=>{let e=new Map
+var d2=100
+,f2=3e3
+,p2=nr(()=>{let e=new Map
 ;for(let{nick:t}
 of Z.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,t4=({agent:e,nick:t})=>(e4.value.get(t)??0)>1?`${t} (${e})`:t||e
-,n4=({away_until:e})=>e&&Date.parse(e)>ic.now()?V(`colleague.away`,{day:to(e)}):``
-;function r4(e){let t=ld(e)
-;return[pd(e),t&&n4(t)].filter(Boolean).join(` · `)}
-function i4(e,t=``,n=!1){let r=st(()=>L(new Map),[ei(()=>Z.value?.revision).value,t,n])
+,m2=({agent:e,nick:t})=>(p2.value.get(t)??0)>1?`${t} (${e})`:t||e
+,h2=({away_until:e})=>e&&Date.parse(e)>ic.now()?V(`colleague.away`,{day:to(e)}):``
+;function g2(e){let t=ld(e)
+;return[pd(e),t&&h2(t)].filter(Boolean).join(` · `)}
+function _2(e,t=``,n=!1){let r=st(()=>L(new Map),[ei(()=>Z.value?.revision).value,t,n])
 ,i=td.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
 ;P(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await sd({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),g2)
-,o=setInterval(()=>i.map(e),_2)
+,a=setTimeout(()=>i.map(e),d2)
+,o=setInterval(()=>i.map(e),f2)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
@@ -1693,48 +1687,41 @@ let a=i.some(e=>e!==``&&!r.value.has(e))
 return()=>e.abort()}():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
 ;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function a4(e,t=!0,n=``){return P(()=>{if(!t)return;ud();
-let e=setInterval(()=>td.peek()||ud(),_2)
-;return()=>clearInterval(e)},[t]),i4(()=>t?[e.trim()]:[],n,t)}
-function o4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
-,o=i4(()=>a.value===null?[]:[a.value.trim()],i)
-;return Q(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Q(d2,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+function e4(e,t=!0,n=``){return P(()=>{if(!t)return;ud();
+let e=setInterval(()=>td.peek()||ud(),f2)
+;return()=>clearInterval(e)},[t]),_2(()=>t?[e.trim()]:[],n,t)}
+function t4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
+,o=_2(()=>a.value===null?[]:[a.value.trim()],i)
+;return Q(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Q(o2,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var s4=[30,60,120,300,600,1800]
-,c4=new G(`localStorage`,`holdfast.watch.`)
-,l4=L(c4.get(`limit`)??120)
-,u4=nr(()=>{let e=Number(p2.value.limit)
-;return e>0?e:l4.value})
-;function d4(e){l4.value=e,c4.set(`limit`,e)
+var n4=[30,60,120,300,600,1800]
+,r4=new G(`localStorage`,`holdfast.watch.`)
+,i4=L(r4.get(`limit`)??120)
+,a4=nr(()=>{let e=Number(c2.value.limit)
+;return e>0?e:i4.value})
+;function o4(e){i4.value=e,r4.set(`limit`,e)
 }
-function f4(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((f_.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/u4.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,u4.value)}}
-function p4(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function s4(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((m_.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/a4.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,a4.value)}}
+function c4(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function m4(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
+function l4(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;p4(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;c4(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var h4=e=>m4(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function g4(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+var u4=e=>l4(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function d4(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function _4(e){return new Set(e).size===1?e[0]??null:null}
-var e3=new G(`sessionStorage`,`holdfast.unanswered.`)
-;function t3(e,t){e3.clear(``),e3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
+function f4(e){return new Set(e).size===1?e[0]??null:null}
+var p4=new G(`sessionStorage`,`holdfast.unanswered.`)
+;function m4(e,t){p4.clear(``),p4.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
 }
-function n3(){let[e=``]=e3.keys(``)
-,t=e3.get(e)??``
-;return e3.clear(``),t}
-function r3(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
-,n=t?.match(t.length===3?/./g:/../g)
-;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var i3=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-,a3=e=>function(e){let[t,n,r]=e.map(e=>{let t=e/255
-;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
-;return .2126*t+.7152*n+.0722*r}(e)>.179?`#000`:`#fff`
-,o3=`_preview`
-;export{i1 as $,hl as $n,L as $r,_f as $t,t2 as A,af as An,eo as Ar,ph as At,ty as B,md as Bn,ia as Br,em as Bt,p2 as C,rh as Cn,so as Cr,rg as Ct,u2 as D,rf as Dn,V as Dr,um as Dt,l2 as E,Q as En,io as Er,hh as Et,uy as F,uf as Fn,to as Fr,hp as Ft,mv as G,nf as Gn,hi as Gr,lh as Gt,gv as H,fd as Hn,pi as Hr,np as Ht,fy as I,td as In,pa as Ir,tm as It,p0 as J,Y as Jn,si as Jr,th as Jt,ov as K,cf as Kn,ei as Kr,_p as Kt,ly as L,ud as Ln,ca as Lr,om as Lt,py as M,ef as Mn,ga as Mr,gm as Mt,_y as N,Z as Nn,ha as Nr,fm as Nt,s2 as O,pd as On,fa as Or,up as Ot,gy as P,ld as Pn,da as Pr,cp as Pt,o1 as Q,gl as Qn,sr as Qr,ah as Qt,sy as R,lf as Rn,oa as Rr,nm as Rt,m2 as S,mp as Sn,U as Sr,og as St,d2 as T,pf as Tn,ao as Tr,mh as Tt,ey as U,of as Un,fi as Ur,mm as Ut,ry as V,hd as Vn,B as Vr,hf as Vt,_v as W,tf as Wn,z as Wr,sh as Wt,f1 as X,nu as Xn,an as Xr,pm as Xt,p1 as Y,au as Yn,sn as Yr,gf as Yt,s1 as Z,iu as Zn,nr as Zr,dp as Zt,n4 as _,oh as _n,G as _r,hg as _t,t3 as a,ut as ai,uh as an,uu as ar,f_ as at,a4 as b,lm as bn,lo as br,ug as bt,g4 as c,S as ci,dm as cn,mc as cr,e1 as ct,p4 as d,e as di,rp as dn,_c as dr,t_ as dt,st as ei,sm as en,J as er,d1 as et,s4 as f,cm as fn,el as fr,i_ as ft,o4 as g,nh as gn,tc as gr,gg as gt,f4 as h,ap as hn,ac as hr,mg as ht,i3 as i,at as ii,rm as in,mu as ir,h_ as it,e2 as j,gd as jn,no as jr,eh as jt,r2 as k,nd as kn,ma as kr,ih as kt,m4 as l,t as li,dh as ln,gc as lr,a_ as lt,d4 as m,tp as mn,ic as mr,e_ as mt,r3 as n,lt as ni,fh as nn,tu as nr,n1 as nt,n3 as o,it as oi,ip as on,q as or,g_ as ot,u4 as p,am as pn,cc as pr,r_ as pt,nv as q,sf as qn,R as qr,gp as qt,a3 as r,ot as ri,pp as rn,ru as rr,p_ as rt,_4 as s,P as si,sp as sn,cl as sr,t1 as st,o3 as t,ct as ti,lp as tn,ou as tr,m_ as tt,h4 as u,n as ui,im as un,hc as ur,n_ as ut,t4 as v,fp as vn,W as vr,lg as vt,h2 as w,op as wn,H as wr,gh as wt,i4 as x,_m as xn,oo as xr,sg as xt,r4 as y,ch as yn,_o as yr,cg as yt,lv as z,dd as zn,ra as zr,hm as zt};
+function h4(){let[e=``]=p4.keys(``)
+,t=p4.get(e)??``
+;return p4.clear(``),t}
+var g4=`_preview`
+;export{r1 as $,q as $n,it as $r,ip as $t,ly as A,ud as An,ca as Ar,om as At,h0 as B,sf as Bn,R as Br,gp as Bt,i2 as C,af as Cn,eo as Cr,ph as Ct,fy as D,ld as Dn,da as Dr,cp as Dt,gy as E,Z as En,ha as Er,fm as Et,ny as F,fd as Fn,pi as Fr,np as Ft,o1 as G,gl as Gn,sr as Gr,ah as Gt,m1 as H,au as Hn,sn as Hr,gf as Ht,ty as I,of as In,fi as Ir,mm as It,i1 as J,ou as Jn,ct as Jr,lp as Jt,p1 as K,hl as Kn,L as Kr,_f as Kt,gv as L,tf as Ln,z as Lr,sh as Lt,ry as M,dd as Mn,ra as Mr,hm as Mt,ay as N,md as Nn,ia as Nr,em as Nt,my as O,uf as On,to as Or,hp as Ot,ey as P,hd as Pn,B as Pr,hf as Pt,e1 as Q,uu as Qn,ut as Qr,uh as Qt,cv as R,nf as Rn,hi as Rr,lh as Rt,o2 as S,nd as Sn,ma as Sr,ih as St,n2 as T,ef as Tn,ga as Tr,gm as Tt,l1 as U,nu as Un,an as Ur,pm as Ut,h1 as V,Y as Vn,si as Vr,th as Vt,c1 as W,iu as Wn,nr as Wr,dp as Wt,__ as X,ru as Xn,ot as Xr,pp as Xt,h_ as Y,tu as Yn,lt as Yr,fh as Yt,m_ as Z,mu as Zn,at as Zr,rm as Zt,e4 as _,op as _n,H as _r,gh as _t,d4 as a,cm as an,el as ar,a_ as at,c2 as b,rf as bn,V as br,um as bt,c4 as c,ap as cn,ac as cr,e_ as ct,o4 as d,fp as dn,W as dr,lg as dt,P as ei,sp as en,cl as er,n1 as et,s4 as f,ch as fn,_o as fr,cg as ft,g2 as g,rh as gn,so as gr,rg as gt,m2 as h,mp as hn,U as hr,og as ht,f4 as i,e as ii,rp as in,_c as ir,o_ as it,dv as j,lf as jn,oa as jr,nm as jt,dy as k,td as kn,pa as kr,tm as kt,n4 as l,nh as ln,tc as lr,_g as lt,h2 as m,_m as mn,oo as mr,sg as mt,m4 as n,t as ni,dh as nn,gc as nr,i_ as nt,l4 as o,am as on,cc as or,n_ as ot,t4 as p,lm as pn,lo as pr,ug as pt,g_ as q,J as qn,st as qr,sm as qt,h4 as r,n as ri,im as rn,hc as rr,r_ as rt,u4 as s,tp as sn,ic as sr,gg as st,g4 as t,S as ti,dm as tn,mc as tr,s_ as tt,a4 as u,oh as un,G as ur,mg as ut,_2 as v,pf as vn,ao as vr,mh as vt,a2 as w,gd as wn,no as wr,eh as wt,u2 as x,pd as xn,fa as xr,up as xt,l2 as y,Q as yn,io as yr,hh as yt,iv as z,cf as zn,ei as zr,_p as zt};

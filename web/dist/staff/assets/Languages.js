@@ -1,0 +1,4 @@
+import{Dr as e,Lr as t,yn as n}from"./shared.js";import{ut as r}from"./words.js";import{f as i,m as a}from"./Fields.js";var o=`ar bg bn ca cs da de el en es et fa fi fr he hi hr hu id it ja ko lt lv nb nl pl pt ro ru sk sl sr sv th tl tr uk ur vi zh`
+;function s({codes:s,label:c,input:l,onChange:u}){let d=o.split(` `).filter(e=>!s.includes(e)).map(t=>({code:t,name:e(t)})).sort((e,n)=>e.name.localeCompare(n.name,t.value))
+;return n(`div`,{class:`row wrap`,children:[s.map(t=>n(`span`,{class:`chip`,children:[e(t),n(i,{label:e(t),onRemove:()=>u(a(s,t))})]},t)),n(`select`,{...l,class:`field fit`,"aria-label":r(`form.addTo`,{label:c}),value:``,onChange:({currentTarget:e})=>u([...s,e.value]),children:[n(`option`,{value:``,children:r(`form.addLanguage`)}),d.map(({code:e,name:t})=>n(`option`,{value:e,children:t},e))]})]})}
+export{s as t};

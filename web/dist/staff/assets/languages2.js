@@ -1,0 +1,5 @@
+import{Fr as e,Pr as t}from"./shared.js";import{J as n}from"./words.js";var r=e({"languages.about":`Customers who write in one of these go to this team, on every channel and in every service.`,"languages.rule":`Route to {team} by language`,"languages.open":`Open the rule`,table:`Teams and reply times`,inherited:`As the service`,always:`Always open`,default:`8 hours; messengers 1 hour`,none:`None`,manual:`Off`,cell:`{label} of {name}: {value}`,precedence:`In the inbox, a channel’s reply target comes first, then the team’s, then the service’s. A tag can only shorten it. The times for first and later replies apply to live chats.`},{de:()=>t(()=>import(`./teams-de.js`),[],import.meta.url)})
+,i=[`title`,`order`,`when`,`languages`,`queue`]
+,a=(e,t)=>e.filter(({values:e})=>e.queue===t&&e.when===`message`&&`languages`in e&&Object.keys(e).every(e=>i.includes(e)))
+,o=e=>[...new Set(e.flatMap(({values:e})=>n(e.languages).map(String)))]
+;export{o as n,r,a as t};
