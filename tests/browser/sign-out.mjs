@@ -315,6 +315,7 @@ test("an ended chat gives way to the next one from another device", async ({ nod
   });
   const phone = new Tab(await person(), tab.site);
   await phone.go(ALICE, OPEN);
+  await phone.button("Send us a message").click();
   await phone.start("next question");
   await isFindable(node);
   await tab.go(ALICE, OPEN);
