@@ -4,10 +4,12 @@ use std::collections::VecDeque;
 
 use futures_util::future::join_all;
 use holdfast_shard_api::RequestError;
+use holdfast_shard_api::messaging::inbound::InboundEvent;
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Options, open_at};
 
 use super::harness::{Clock, Node, SHARDS, accepted, center, customer, live, session};
+use super::inbound::{CHANNELS, text};
 use crate::start;
 
 #[test]
@@ -18,7 +20,7 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         let store = open_at(Box::new(Disk::new()), options).unwrap();
         let shards = start(clock.runtime(), store.clone(), SHARDS).await.unwrap();
         let (overload, node) = (shards.overload, Node { router: shards.router, store });
-        node.router.apply_center(0, center()).await.unwrap();
+        node.router.apply_center(0, center() + CHANNELS).await.unwrap();
         accepted(&node.create(session(1)).await);
 
         let mut backlog = VecDeque::new();
@@ -36,6 +38,17 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         clock.advance(3_000);
         let late = || node.say(&customer, session(1), ("late", None, "late"));
         assert_eq!(late().await, Err(RequestError::Busy { retry_ms: 1_000 }));
+        let event = InboundEvent {
+            addresses: vec!["4915155501234".into()],
+            provider_id: "1".into(),
+            sent_at: None,
+            nick: None,
+            facts: Default::default(),
+            data: Default::default(),
+            kind: text("Hello"),
+        };
+        assert!(node.router.receive("wa", event.clone()).await.is_err(), "WhatsApp sends it again");
+        assert!(node.router.receive("sms", event).await.is_ok(), "Twilio would not");
 
         backlog.clear();
         assert!(!accepted(&late().await).1);

@@ -20,7 +20,7 @@ use super::harness::{Clock, Node, accepted, auditor, center, live};
 const KIM: &str = "4915155501234";
 
 /// The channels `wa` and `sms`, and `menu`, whose service has a flow.
-const CHANNELS: &str = r#"
+pub(super) const CHANNELS: &str = r#"
 [messaging]
 public_url = "https://chat.example.com"
 [service.inbox]
@@ -79,7 +79,7 @@ fn with_inbox(test: impl AsyncFnOnce(&Inbox)) {
     live(async { test(&Inbox::start(&Disk::new(), &Clock::new()).await).await });
 }
 
-fn text(text: &str) -> InboundKind {
+pub(super) fn text(text: &str) -> InboundKind {
     InboundKind::Message(InboundMessage { text: text.into(), ..InboundMessage::default() })
 }
 

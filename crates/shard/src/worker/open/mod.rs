@@ -22,18 +22,28 @@ use super::{Completion, Key, Worker, shed};
 use crate::services::overload::Demand;
 use crate::services::recovery::RecoveryPermit;
 
-/// Whether the input starts a conversation, or is a channel's event, which is delivered again. The retry of a
-/// creation that is in memory gets its original result.
-fn can_come_later(input: &PendingInput, is_open: bool) -> bool {
-    let PendingInput::Session(ToSession::Act(_, request, _)) = input else { return false };
-    matches!(request.act, Act::ReceiveChannelEvent(_)) || (!is_open && request.act.session_init().is_some())
-}
-
 impl Worker {
+    /// Whether the input starts a conversation, or is a channel's event, and will come again. The retry of a
+    /// creation that is in memory gets its original result.
+    fn can_come_later(&self, input: &PendingInput, is_open: bool) -> bool {
+        let PendingInput::Session(ToSession::Act(_, request, _)) = input else { return false };
+        match &request.act {
+            act @ Act::ReceiveChannelEvent(_) => !self.is_sent_only_once(act),
+            act => !is_open && act.session_init().is_some(),
+        }
+    }
+
+    /// Whether a rejection would lose the act, because its provider gives up within seconds.
+    pub(super) fn is_sent_only_once(&self, act: &Act) -> bool {
+        let Act::ReceiveChannelEvent(event) = act else { return false };
+        let center = self.services.centers.current();
+        center.channels.get(&event.channel).is_some_and(|channel| !channel.kind().redelivers())
+    }
+
     /// Passes an input to its journal, and loads the journal first if necessary.
     pub(super) fn deliver(&mut self, journals: &mut Journals, key: Key, input: PendingInput) {
         // Before the journal is read, so that a rejection costs the store nothing.
-        if can_come_later(&input, matches!(journals.get(&key), Some(JournalState::Open(_))))
+        if self.can_come_later(&input, matches!(journals.get(&key), Some(JournalState::Open(_))))
             && let Err(error) = self.services.overload.admit(Demand::New)
         {
             return input.reject(error);

@@ -245,10 +245,10 @@ impl Worker {
         }
     }
 
-    /// A full store or an overloaded node accepts nothing new, but duplicates still get their result.
+    /// A full store accepts nothing new, but duplicates still get their result.
     pub(super) fn has_space(&self) -> Result<(), RequestError> {
         match self.services.rows.admits() {
-            None => self.services.overload.admit(Demand::Running),
+            None => Ok(()),
             Some(WriteRejection::Full) => Err(RequestError::Full),
             Some(WriteRejection::Busy) => Err(shed("store")),
             Some(WriteRejection::Closing) => Err(RequestError::Closing),
@@ -259,6 +259,11 @@ impl Worker {
         // Erasure frees space, so it may use the reserve.
         if let Err(error) = self.has_space()
             && !(error == RequestError::Full && request.act == Act::StopForErasure)
+        {
+            return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
+        }
+        if !self.is_sent_only_once(&request.act)
+            && let Err(error) = self.services.overload.admit(Demand::Running)
         {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }

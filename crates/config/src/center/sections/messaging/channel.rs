@@ -189,6 +189,12 @@ impl ChannelKind {
         }
     }
 
+    /// Whether the provider offers a rejected message again for longer than a few seconds.
+    #[must_use]
+    pub const fn redelivers(self) -> bool {
+        !matches!(self, Self::Twilio | Self::Apple | Self::Wechat | Self::X)
+    }
+
     /// Whether it carries SMS.
     #[must_use]
     pub const fn is_sms(self) -> bool {
