@@ -23,7 +23,7 @@ const NAME_CHARS: usize = 60;
 /// Subcommands of `mcp`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Print the tools of an MCP server as [action] tables, for you to review and add to the configuration.
+    /// Print the tools of an MCP server as `[action]` tables, for you to review and add to the configuration.
     Tools(Tools),
 }
 

@@ -71,7 +71,7 @@ metrics! {
         "Changes that were stored durably, published and acknowledged to their sender.";
     SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome", "drill"] "seconds"
         "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `busy`, `unknown` \
-         (also if the client disconnected), `failed`. Only drills set `drill`.";
+         (or client gone), `failed`. Only drills set `drill`.";
     DRILL_END = Gauge "holdfast_drill_end_timestamp_seconds" [] "unix time"
         "Time at which the last drill ended. While a drill runs, the time is in the future.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"

@@ -411,7 +411,7 @@ impl Overview {
         self.agents.binary_search_by(|line| line.agent.cmp(agent)).ok().map(|at| &self.agents[at])
     }
 
-    /// The Available people of each queue that has any, ordered by name. Whoever is away is not among them.
+    /// The Available people of each queue that has any, ordered by name, without absent ones.
     #[must_use]
     pub fn available_by_queue(&self, center: &Center, now: Time) -> BTreeMap<String, Vec<AgentId>> {
         let mut teams = BTreeMap::<String, Vec<AgentId>>::new();
