@@ -1,11 +1,14 @@
 //! A channel's customer gets responses in their language, and two brands do not mix their emails.
 
+use std::collections::BTreeMap;
+
 use holdfast_provider_simulator::Kind;
 use serde_json::json;
 
 use super::resume::Email;
-use super::support::Harness;
+use super::support::{Harness, SERVICE};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
+use crate::support::http::http_request;
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
@@ -46,6 +49,54 @@ async fn responses_follow_the_app_then_the_text_then_the_contact() {
     .await;
     harness.event(&next, |event| event["set"]["system.language"] == "de").await;
     await_response(&next, "Pardon").await;
+}
+
+#[tokio::test]
+async fn content_language_counts_unless_it_is_a_list_or_the_text_decides() {
+    let mut urls = BTreeMap::new();
+    crate::released::mail::start(&mut urls);
+    let tables = format!(
+        "[channel.mail]\nkind = 'email'\nservice = '{SERVICE}'\nfrom = 'help@example.com'\nimap = {}\n\
+         smtp = {}\nimap_password = 'secret'\nsince = '2026-01-01'\npoll_every = '100ms'\n",
+        urls["imap"], urls["smtp"]
+    );
+    let harness =
+        Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").tables(&tables).start().await;
+    let mailbox = format!("{}/inbox", urls["mail"].as_str().expect("a URL"));
+    for (name, header, text, language) in [
+        ("guess", "fr-FR", "ok", Some("fr-fr")),
+        ("list", "fr, en", "ok", None),
+        ("text", "en-US", GERMAN, Some("de")),
+    ] {
+        let email = format!(
+            "From: {name}@example.org\r\nTo: help@example.com\r\nMessage-ID: <{name}@example.org>\r\n\
+             Subject: {name}\r\nContent-Language: {header}\r\n\r\n{text}\r\n"
+        );
+        assert_eq!(http_request("POST", &mailbox).json(&json!(email)).send().await.status, 200);
+        let entry = until("the email in the inbox", || async {
+            let page = harness.staff("GET", "/v1/inbox?view=open").send().await.good();
+            page["entries"].as_array()?.iter().find(|entry| entry["subject"] == name).cloned()
+        })
+        .await;
+        assert_eq!(entry["language"].as_str(), language, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn rules_keep_their_order_around_one_that_waits_for_the_language() {
+    let tables = "[tag.german]\n[tag.translate]\n\
+        [rule.a]\nwhen = 'message'\nassign = ['ann']\n\
+        [rule.b]\nwhen = 'message'\nlanguages = ['de']\nadd_tags = ['german']\nassign = ['ben']\n\
+        [rule.c]\nwhen = 'message'\nhas_tags = ['german']\nadd_tags = ['translate']\n";
+    let harness =
+        Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").tables(tables).start().await;
+    harness.phone(Kind::WhatsApp, 1).text(GERMAN).await;
+    let entry = until("the assignment", || async {
+        let page = harness.staff("GET", "/v1/inbox?view=open").send().await.good();
+        Some(page["entries"][0].clone()).filter(|entry| entry["agent"].is_string())
+    })
+    .await;
+    assert_eq!((&entry["agent"], &entry["tags"]), (&json!("ann"), &json!(["german", "translate"])));
 }
 
 #[tokio::test]

@@ -1,6 +1,8 @@
 //! Which rules an event triggers, and whether their conditions hold. Decisions and the backtest share this;
 //! `decide/inbox/automation.rs` has the effects.
 
+use std::collections::BTreeSet;
+
 use holdfast_base::types::{Audience, SessionId, Time};
 use holdfast_config::center::templates::{Budget, Context, TemplateError, first_name};
 use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
@@ -126,14 +128,14 @@ pub struct RuleReplay {
     session: Session,
     matched: Vec<usize>,
     /// The candidates that wait for the contact.
-    deferred: Vec<usize>,
+    deferred: BTreeSet<usize>,
 }
 
 impl RuleReplay {
     /// Starts before the first event.
     #[must_use]
     pub fn new(id: SessionId) -> Self {
-        Self { session: Session::new(id), matched: Vec::new(), deferred: Vec::new() }
+        Self { session: Session::new(id), matched: Vec::new(), deferred: BTreeSet::new() }
     }
 
     /// The positions of the rules that have matched so far, including disabled ones.
@@ -147,7 +149,9 @@ impl RuleReplay {
         self.session.apply(event);
         let positions = match self.session.trigger_of(&event.by, event.audience, &event.what) {
             Some(trigger) => self.session.candidate_rules(center, trigger, &event.what),
-            None if matches!(event.what, EventKind::Identified(_)) => std::mem::take(&mut self.deferred),
+            None if matches!(event.what, EventKind::Identified(_)) => {
+                std::mem::take(&mut self.deferred).into_iter().collect()
+            }
             None => return,
         };
         let Some(service) = center.services.get(self.session.service()) else { return };
@@ -166,11 +170,11 @@ impl RuleReplay {
             masks: &masks,
         };
         let mut budget = Budget::default();
+        let first = rules.first_contact_rule(self.session.service()).unwrap_or(usize::MAX);
         for position in positions {
             let (_, rule) = &center.rules.all()[position];
-            if self.session.pending_link().is_some() && rules.reads_contact(rule) {
-                self.deferred.retain(|it| *it != position);
-                self.deferred.push(position);
+            if self.session.pending_link().is_some() && (position >= first || rules.reads_contact(rule)) {
+                self.deferred.insert(position);
                 continue;
             }
             if self.session.matches_rule(rule, &rules, event.at, &mut budget) != Ok(true) {

@@ -86,9 +86,7 @@ impl Session {
     /// Whether the move enters a step of a flow that uses the contact or prefers the previous agent, or starts
     /// the flow of a service with a rule that reads the contact.
     fn depends_on_contact(&self, next: &Next<'_>, rules: &DecisionContext<'_>) -> bool {
-        let reads_contact =
-            |rule: &Rule| !rule.disabled && rule.covers(self.service()) && rules.reads_contact(rule);
-        if self.is_before_flow() && rules.center.rules.all().iter().any(|(_, rule)| reads_contact(rule)) {
+        if self.is_before_flow() && rules.first_contact_rule(self.service()).is_some() {
             return true;
         }
         if let Some(position) = self.flow_position(rules) {
@@ -125,6 +123,13 @@ impl Session {
 }
 
 impl DecisionContext<'_> {
+    /// The position of the service's first rule that reads the contact. Later rules see its effects, so they
+    /// wait for the directory too.
+    pub(crate) fn first_contact_rule(&self, service: &str) -> Option<usize> {
+        let mut all = self.center.rules.all().iter();
+        all.position(|(_, rule)| !rule.disabled && rule.covers(service) && self.reads_contact(rule))
+    }
+
     /// Whether the rule's condition needs the directory's result.
     pub(crate) fn reads_contact(&self, rule: &Rule) -> bool {
         self.has_level(7)

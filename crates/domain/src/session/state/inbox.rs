@@ -95,8 +95,8 @@ pub(crate) struct InboxState {
     /// The rules that have sent their reply.
     #[store(12, default)]
     pub(crate) rule_replies: Vec<String>,
-    /// The rules that act when it enters the inbox, unless a bot gets it first. Those that read the contact
-    /// have not been evaluated yet.
+    /// The rules that act when it enters the inbox, unless a bot gets it first. From the first one that
+    /// reads the contact, they need not have matched.
     #[store(13, default)]
     pub(crate) deferred_rules: Vec<String>,
     /// Whether staff have left it unassigned in a queue. Only an escalation then moves it.

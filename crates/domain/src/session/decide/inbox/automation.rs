@@ -105,12 +105,13 @@ impl<'a> DecisionBuilder<'a> {
         }
         let mut allowance = Allowance::default();
         let mut runs = Vec::new();
+        let was_before_flow = self.state.is_before_flow();
         for position in self.message_rules() {
             runs.extend(self.start_rule(position, &mut allowance));
         }
         self.settle();
         let later = self.state.triggered(&self.drafts, false, self.rules);
-        self.carry_to_inbox(&mut runs);
+        self.carry_to_inbox(&mut runs, was_before_flow, &mut allowance.budget);
         for run in &mut runs {
             self.act_in_inbox(run, &mut allowance.budget);
         }
@@ -132,8 +133,8 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    /// The candidates for a message. While the flow waits for the contact directory, those that read the contact
-    /// are deferred to the decision that ends the wait.
+    /// The candidates for a message. While the flow waits for the contact directory, the first rule that reads the
+    /// contact and all later ones are deferred to the decision that ends the wait.
     fn message_rules(&mut self) -> Vec<usize> {
         let rules: &'a DecisionContext<'a> = self.rules;
         let all = rules.center.rules.all();
@@ -141,19 +142,17 @@ impl<'a> DecisionBuilder<'a> {
         if !self.state.is_before_flow() {
             return positions;
         }
+        let Some(first) = rules.first_contact_rule(self.state.service()) else { return positions };
         let deferred = self.state.inbox.deferred_rules.clone();
-        let reads_contact =
-            |position: usize| !all[position].1.disabled && rules.reads_contact(&all[position].1);
         if self.state.contact_deadline(rules).is_none() {
-            positions
-                .extend((0..all.len()).filter(|it| deferred.contains(&all[*it].0) && reads_contact(*it)));
+            positions.extend((first..all.len()).filter(|it| deferred.contains(&all[*it].0)));
             positions.sort_unstable();
             positions.dedup();
             return positions;
         }
-        for position in positions.extract_if(.., |position| reads_contact(*position)) {
+        for position in positions.extract_if(.., |position| *position >= first) {
             let (name, rule) = &all[position];
-            if !deferred.contains(name) && rule.covers(self.state.service()) {
+            if !deferred.contains(name) && !rule.disabled && rule.covers(self.state.service()) {
                 let report = RuleApplied { is_deferred: true, ..Run::new(name, rule).report };
                 self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
             }
@@ -163,18 +162,25 @@ impl<'a> DecisionBuilder<'a> {
 
     /// A new conversation's flow may first wait for the contact directory, and so enter the inbox with a later
     /// decision. Remembers the rules of its message until then, and adds them to `runs` at that point.
-    fn carry_to_inbox(&mut self, runs: &mut Vec<Run<'a>>) {
+    fn carry_to_inbox(&mut self, runs: &mut Vec<Run<'a>>, was_before_flow: bool, budget: &mut Budget) {
         let rules: &'a DecisionContext<'a> = self.rules;
         let deferred = self.state.inbox.deferred_rules.clone();
         let enters =
             |it: &Draft| self.state.trigger_of(&it.by, it.audience, &it.what) == Some(Trigger::Entered);
         if !deferred.is_empty() && self.drafts.iter().any(enters) {
-            for (name, rule) in rules.center.rules.all() {
+            let all = rules.center.rules.all();
+            let first = rules.first_contact_rule(self.state.service()).unwrap_or(all.len());
+            for (position, (name, rule)) in all.iter().enumerate() {
                 let is_due = deferred.contains(name) && runs.iter().all(|run| run.report.rule != *name);
-                runs.extend(
-                    (is_due && !rule.disabled && !rules.reads_contact(rule)).then(|| Run::new(name, rule)),
-                );
+                // From `first` on, a deferred rule need not have matched. If the flow started in this decision,
+                // those that did are among `runs`.
+                let mut matches =
+                    || !was_before_flow && self.state.matches_rule(rule, rules, self.now, budget) == Ok(true);
+                if is_due && !rule.disabled && (position < first || matches()) {
+                    runs.push(Run::new(name, rule));
+                }
             }
+            runs.sort_by_cached_key(|run| all.iter().position(|(name, _)| *name == run.report.rule));
         } else if !runs.is_empty()
             && self.state.is_bound_for_inbox(rules)
             && self.state.contact_deadline(rules).is_some()
