@@ -11,6 +11,10 @@ const TABLES: &str = r#"
 [tag.vip]
 priority = 20
 [tag.gold]
+[unit.far]
+title = "Far"
+[tag.far]
+priority = 900
 [rule.gold]
 when = "message"
 if = "'vip' in contact_tags"
@@ -50,7 +54,11 @@ async fn a_vip_is_first_with_her_tag_before_anyone_takes_her_and_her_thread_keep
     let contact = format!("/v1/contacts/{}", status["head"]["contact_id"].as_str().expect("a contact"));
     let version = harness.staff("GET", &contact).send().await.tag;
     let edit = harness.staff("PATCH", &contact).header("if-match", &version);
-    edit.json(&json!({"add_tags": ["vip"]})).send().await.good();
+    edit.json(&json!({"add_tags": ["vip", "far"]})).send().await.good();
+    // The higher priority of another unit's tag must not count.
+    let edits = json!({"edits": [{"section": "tag", "name": "far", "set": {"units": ["far"]}}]});
+    let change = harness.staff("POST", "/v1/admin/config/changes").header("if-match", "1");
+    change.header("idempotency-key", "far").json(&edits).send().await.good();
     let complete = ann.request("POST", &format!("/v1/sessions/{first}/conclude"));
     complete.json(&json!({"dismiss": true})).send().await.good();
     for number in 2..5 {

@@ -9,9 +9,10 @@ use crate::session::event::Urgency;
 use crate::session::{DecisionContext, Phase, Session};
 
 impl Session {
-    /// Its own tags and its contact's. Typing another person's address adds none.
-    fn effective_tag_names(&self) -> Vec<String> {
+    /// Its own tags and its contact's. Typing another person's address adds none, and neither does another unit.
+    fn effective_tag_names(&self, center: &Center) -> Vec<String> {
         let mut tags = self.contact_tags();
+        tags.retain(|tag| center.tags.get(tag).is_some_and(|known| known.is_for(self.unit())));
         tags.extend_from_slice(&self.tags.names);
         tags
     }
@@ -19,7 +20,7 @@ impl Session {
     /// The tag with the highest priority, if any has one.
     pub(super) fn tag_priority(&self, center: &Center) -> Option<TagPriority> {
         let known = self
-            .effective_tag_names()
+            .effective_tag_names(center)
             .into_iter()
             .filter_map(|tag| Some(TagPriority { priority: center.tags.get(&tag)?.priority, tag }));
         known.filter(|it| it.priority > 0).max()
@@ -29,7 +30,12 @@ impl Session {
     pub(super) fn reply_target(&self, rules: &DecisionContext<'_>) -> u64 {
         let queue = self.place().unwrap_or(&rules.service.queue);
         let channel = self.channel().map(|channel| channel.name.as_str());
-        rules.center.reply_target(rules.service, channel, Some(queue), &self.effective_tag_names())
+        rules.center.reply_target(
+            rules.service,
+            channel,
+            Some(queue),
+            &self.effective_tag_names(rules.center),
+        )
     }
 
     /// `None` if its queue and tags change nothing.
