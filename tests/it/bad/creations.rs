@@ -46,6 +46,9 @@ async fn a_creation_key_is_bound_to_every_field() {
     assert_eq!((&again["session"], &again["repeated"]), (&first["session"], &json!(true)));
 
     let session = first["session"].as_str().expect("a session");
+    let events = http_request("GET", &format!("{}/v1/sessions/{session}/events", node.staff()));
+    let created = events.bearer(KEY).send().await.good()["events"][0].take();
+    assert!(created["data"]["system.reference"].is_string(), "the retry must ignore what the owner adds");
     let token = first["token"].as_str().expect("a token");
     http_request("POST", &format!("{url}/{session}/close"))
         .bearer(token)

@@ -136,6 +136,8 @@ async fn work_that_an_agent_returns_goes_to_a_colleague_and_does_not_block_the_r
     .await;
     team.work(10).await;
     assert_eq!(team.assignees().await, [(sessions[1].clone(), "a0".into())].into());
+    let unattended = team.cluster.inbox_view(&team.present["a0"], "unattended").await;
+    assert!(unattended.iter().any(|entry| entry["session"] == sessions[0]), "the team still sees it");
     team.arrive(&["a2"]).await;
     team.work(10).await;
     assert_eq!(team.assignees().await[&sessions[0]], "a2");
