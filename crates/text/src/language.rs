@@ -6,6 +6,8 @@ const SAMPLE_CHARS: usize = 1_000;
 const LETTERS_MIN: usize = 10;
 /// Above this confidence, fewer than 1% of chat messages get a wrong language.
 const CONFIDENCE_MIN: f64 = 0.5;
+/// The same among the few languages that a contact center expects.
+const EXPECTED_CONFIDENCE_MIN: f64 = 0.35;
 /// The detector's ISO 639-3 codes, each with the code that browsers use.
 const CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn bul:bg cat:ca ces:cs cmn:zh cym:cy \
     dan:da deu:de ell:el eng:en epo:eo est:et fin:fi fra:fr guj:gu heb:he hin:hi hrv:hr hun:hu hye:hy ind:id \
@@ -43,16 +45,30 @@ pub fn matches(language: &str, wanted: &str) -> bool {
         && wanted.split(['-', '_']).all(|part| parts.next().is_some_and(|it| it.eq_ignore_ascii_case(part)))
 }
 
-/// The two-letter code of a text's language, unless that is in doubt. URLs and addresses do not count.
+/// The two-letter code of a text's language, unless that is in doubt. URLs and addresses do not count. If
+/// the likeliest language is expected or English, it need only be clear among those.
 #[must_use]
-pub fn detect(text: &str) -> Option<&'static str> {
+pub fn detect(text: &str, is_expected: impl Fn(&str) -> bool) -> Option<&'static str> {
     let end = text.char_indices().nth(SAMPLE_CHARS).map_or(text.len(), |(at, _)| at);
     let is_prose = |word: &&str| !["@", "://", "www."].iter().any(|mark| word.contains(mark));
     let sample = text[..end].split_whitespace().filter(is_prose).collect::<Vec<_>>().join(" ");
     sample.chars().filter(|c| c.is_alphabetic()).nth(LETTERS_MIN - 1)?;
     // An allowlist would force every other language into one of the listed ones.
-    let found = whatlang::detect(&sample).filter(|found| found.confidence() > CONFIDENCE_MIN)?;
-    CODES.split(' ').find_map(|pair| pair.strip_prefix(found.lang().code())?.strip_prefix(':'))
+    let found = whatlang::detect(&sample)?;
+    let is_clear_among_expected = || {
+        let expected = codes().filter(|(_, code)| *code == "en" || is_expected(code));
+        let expected: Vec<_> = expected.filter_map(|(code, _)| whatlang::Lang::from_code(code)).collect();
+        expected.len() > 1
+            && whatlang::Detector::with_allowlist(expected)
+                .detect(&sample)
+                .is_some_and(|it| it.lang() == found.lang() && it.confidence() > EXPECTED_CONFIDENCE_MIN)
+    };
+    let (_, code) = codes().find(|(code, _)| *code == found.lang().code())?;
+    (found.confidence() > CONFIDENCE_MIN || is_clear_among_expected()).then_some(code)
+}
+
+fn codes() -> impl Iterator<Item = (&'static str, &'static str)> {
+    CODES.split(' ').filter_map(|pair| pair.split_once(':'))
 }
 
 #[cfg(test)]
@@ -69,13 +85,21 @@ mod tests {
             ("👍🎉👍🎉👍🎉👍🎉👍🎉👍🎉", None),
             ("ok https://example.com/where-is-the-order-that-i-have-placed thomas.mueller@example.com", None),
         ] {
-            assert_eq!(detect(text), language, "{text}");
+            assert_eq!(detect(text, |_| false), language, "{text}");
         }
     }
 
     #[test]
+    fn a_doubtful_sentence_decides_among_the_expected_languages() {
+        let text = "Hallo, beim Bezahlen kommt immer Fehler 502. Wurde meine Karte jetzt belastet?";
+        assert_eq!(detect(text, |_| false), None);
+        assert_eq!(detect(text, |code| code == "de"), Some("de"));
+        assert_eq!(detect(text, |code| code == "nl"), None);
+    }
+
+    #[test]
     fn every_detectable_language_has_a_code() {
-        let codes: Vec<_> = CODES.split(' ').filter_map(|pair| pair.split_once(':')).collect();
+        let codes: Vec<_> = codes().collect();
         for language in whatlang::Lang::all() {
             assert!(codes.iter().any(|(long, short)| *long == language.code() && short.len() == 2));
         }

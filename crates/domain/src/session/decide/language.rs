@@ -29,7 +29,10 @@ impl Session {
             return None;
         }
         let mut written = drafts.iter().filter(|it| self.is_customer_writing(&it.by, &it.what));
-        language::detect(written.find_map(|it| it.what.main_text())?).filter(|code| is_expected(code, rules))
+        let code =
+            language::detect(written.find_map(|it| it.what.main_text())?, |code| is_named(code, rules))?;
+        // A language that neither the widget nor the configuration has is more likely a mistake.
+        (date::languages().any(|known| known == code) || is_named(code, rules)).then_some(code)
     }
 
     /// The queue that a rule's choice puts in the place of the service's own.
@@ -39,15 +42,14 @@ impl Session {
     }
 }
 
-/// Whether the widget has the language, or a rule or flow names it. Any other is more likely a mistake.
-fn is_expected(code: &str, rules: &DecisionContext<'_>) -> bool {
+/// Whether a rule or the flow names the language.
+fn is_named(code: &str, rules: &DecisionContext<'_>) -> bool {
     let is_named = |name: &String| language::is_same(name, code);
     let is_asked = |source: &str| arguments_of(SPEAKS, source).iter().any(is_named);
     let in_rule =
         |rule: &Rule| rule.languages.iter().any(is_named) || rule.condition.as_deref().is_some_and(is_asked);
     let flow = rules.service.flow.as_ref().and_then(|name| rules.center.flows.get(name));
-    date::languages().any(|known| known == code)
-        || rules.center.rules.all().iter().any(|(_, rule)| in_rule(rule))
+    rules.center.rules.all().iter().any(|(_, rule)| in_rule(rule))
         || flow.is_some_and(|flow| flow.steps.iter().any(|step| step.templates().any(|it| is_asked(it))))
 }
 
