@@ -52,8 +52,10 @@ impl Run {
         let sent = self.scene.canaries(&format!("{url} {body}"));
         let found = &self.scene.canaries(&format!("{} {}", response.headers, response.body)) - &sent;
         let mut leaked = &found - &self.visible;
-        if is_permitted {
-            leaked = &leaked - &self.permissions.revealed_by(rule);
+        for rule in request.option("reveals").into_iter().chain([rule.as_str()]) {
+            if self.permissions.permits(rule, self.caller, subject) {
+                leaked = &leaked - &self.permissions.revealed_by(rule);
+            }
         }
         if !leaked.is_empty() {
             fail(format!("leaks {leaked:?}"));

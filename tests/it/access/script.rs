@@ -15,6 +15,7 @@
 //! | `keep NAME POINTER` | Sets a variable from the response |
 //! | `filters` | Also sends the request with each documented parameter, from `filters.toml` |
 //! | `shows [CALLER...]` | The permitted callers, or these among them, must get a canary |
+//! | `reveals RULE` | The callers whom that rule permits may also get what it reveals |
 //! | `error CODE...` | These errors come after the access check, so they count as success |
 
 use std::collections::BTreeMap;
@@ -24,7 +25,7 @@ use regex::{Captures, Regex};
 
 use super::permissions::Permissions;
 
-const OPTIONS: [&str; 6] = ["header", "until", "keep", "filters", "shows", "error"];
+const OPTIONS: [&str; 7] = ["header", "until", "keep", "filters", "shows", "reveals", "error"];
 
 pub type Variables = BTreeMap<String, String>;
 

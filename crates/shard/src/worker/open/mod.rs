@@ -27,10 +27,9 @@ impl Worker {
     /// creation that is in memory gets its original result.
     fn can_come_later(&self, input: &PendingInput, is_open: bool) -> bool {
         let PendingInput::Session(ToSession::Act(_, request, _)) = input else { return false };
-        match &request.act {
-            act @ Act::ReceiveChannelEvent(_) => !self.is_sent_only_once(act),
-            act => !is_open && act.session_init().is_some(),
-        }
+        let is_event = matches!(request.act, Act::ReceiveChannelEvent(_));
+        (is_event || (!is_open && request.act.session_init().is_some()))
+            && !self.is_sent_only_once(&request.act)
     }
 
     /// Whether a rejection would lose the act, because its provider gives up within seconds.
