@@ -50,6 +50,9 @@ text.en = "Sorry, {{ first_name }}. The shop is down."
 text.de = "Entschuldigung, {{ first_name }}. Der Shop ist gestört."
 text.fr = "Pardon, {{ first_name }}. La boutique est en panne."
 add_tags = ["outage"]
+[response.patience]
+units = ["shop"]
+text = "Please bear with us."
 [response.all_clear]
 units = ["shop"]
 text.en = "The shop works again."
@@ -177,6 +180,9 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
   await test.step("the preview names a missing translation", async () => {
     await ann.button("Select the group Needs reply").click();
     await ann.button("Reply", tools).click();
+    // A text without a language may well be English.
+    await ann.dialog().getByRole("radio", { name: "Patience" }).click();
+    await expect(ann.dialog().getByRole("group", { name: /^English/ }).locator(".chip")).toHaveText("Default text");
     await ann.dialog().getByRole("radio", { name: "All clear" }).click();
     await expect(ann.dialog().getByRole("group").filter({ hasText: "No translation" })).toHaveText(/^French.*works again/);
   });
@@ -233,4 +239,17 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     const hasReply = async (caller) => (await caller.texts()).includes("The shop works again.");
     assert.deepEqual([await hasReply(omar), await hasReply(pia)], [true, false]);
   });
+});
+
+test("a supervisor creates a priority tag on a contact", async ({ startNode, person }) => {
+  const { node } = await outage(startNode, customersOf("Alice Bernd"));
+  const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
+  await sue.view("Open");
+  await sue.open("Bernd");
+  await sue.button("Tag contact").click();
+  await sue.side().getByLabel("Find a tag").fill("Press");
+  await sue.button("Create the tag “Press”").click();
+  await sue.dialog().getByLabel("Priority").fill("30");
+  await sue.button("Create", sue.dialog()).click();
+  await expect(sue.button("Remove tag Press", sue.side())).toBeVisible();
 });

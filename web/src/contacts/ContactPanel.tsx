@@ -124,6 +124,7 @@ export function ContactPanel({
           {children}
         </dl>
         <Tags
+          creates
           label={tContact("tags.title")}
           addLabel={tContact("tags.add")}
           tags={profile?.tags ?? []}

@@ -166,11 +166,14 @@ interface PreviewProps {
 function Preview({ audience, response, isOnly }: PreviewProps) {
   if (!response || !(response.text || response.file)) return null;
   const { text, content, file, language } = response;
-  const isUntranslated = audience.language !== "" && languageOf(response) !== audience.language && (!!language || !isOnly);
+  // A text without a language may be in the customer's, and an unknown language may be the text's.
+  const isUntranslated = !!audience.language && !!language && languageOf(response) !== audience.language;
+  const isDefault = !isOnly && !(audience.language && language);
+  const warning = isUntranslated ? t("reply.untranslated") : isDefault && t("reply.default");
   return (
     <div role="group" aria-label={titleOf(audience)}>
       <p>
-        <b>{titleOf(audience)}</b> {isUntranslated && <span class="chip untranslated">{t("reply.untranslated")}</span>}
+        <b>{titleOf(audience)}</b> {warning && <span class="chip untranslated">{warning}</span>}
       </p>
       <p class="small-text soft">
         {tDesk("responses.seen", { name: isolate(customerName(audience.first.nick, audience.first.session)) })}

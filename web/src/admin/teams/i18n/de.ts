@@ -2,7 +2,8 @@ import type { Texts } from "../../../i18n/translate.ts";
 import type en from "./en.ts";
 
 export default {
-  "languages.about": "Wer in einer dieser Sprachen schreibt, kommt zu diesem Team, auf jedem Kanal und in jedem Service.",
+  "languages.about":
+    "Wer in einer dieser Sprachen schreibt, kommt in jedem Service zu diesem Team. Im Widget zählt dessen Sprache.",
   "languages.rule": "Nach Sprache zu {team}",
   "languages.open": "Regel öffnen",
   table: "Teams und Antwortzeiten",

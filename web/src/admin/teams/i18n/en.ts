@@ -1,5 +1,5 @@
 export default {
-  "languages.about": "Customers who write in one of these go to this team, on every channel and in every service.",
+  "languages.about": "Customers who write in one of these go to this team, in every service. In the widget, its language counts.",
   "languages.rule": "Route to {team} by language",
   "languages.open": "Open the rule",
   table: "Teams and reply times",

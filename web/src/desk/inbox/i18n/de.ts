@@ -35,6 +35,7 @@ const de: InboxTexts = {
   "reply.unknown": "Unbekannte Sprache",
   "reply.same": "Leer lassen, um den ersten Text zu senden",
   "reply.untranslated": "Keine Übersetzung",
+  "reply.default": "Standardtext",
   "snooze.title": { one: "{count} Gespräch zurückstellen", other: "{count} Gespräche zurückstellen" },
   "run.others": {
     one: "{count} Live-Chat oder beendetes Gespräch wird ausgelassen.",

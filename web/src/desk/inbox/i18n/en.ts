@@ -34,6 +34,7 @@ const en = {
   "reply.unknown": "Unknown language",
   "reply.same": "Leave empty to send the first text",
   "reply.untranslated": "No translation",
+  "reply.default": "Default text",
   "snooze.title": { one: "Snooze {count} conversation", other: "Snooze {count} conversations" },
   "run.others": {
     one: "{count} live or ended conversation is left out.",
