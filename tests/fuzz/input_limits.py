@@ -349,7 +349,11 @@ def start(stack, binary, settings, key, tables=""):
     directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
     if settings.get("HOLDFAST_NODE__ROLE") != "edge":
         demo = Path(__file__).resolve().parents[2] / "config"
-        center = (demo / "demo.toml").read_text() + (demo / "../tests/it/support/flow.toml").read_text() + tables
+        center = (
+            (demo / "demo.toml").read_text()
+            + (demo.parent / "tests/it/support/flow.toml").read_text()
+            + tables
+        )
         center += action_tables()
         center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(key.encode()).hexdigest()}"\n'
         (directory / "center.toml").write_text(center + 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n')

@@ -147,7 +147,11 @@ test("a live chat can be snoozed if a later reply reaches its customer", async (
   await ann.write("I will ask the warehouse.");
   await look(ann.page, "context-live");
   await ann.button("Send and snooze").click();
-  await ann.panel().getByText(/^Snoozed until/).last().waitFor();
+  await ann
+    .panel()
+    .getByText(/^Snoozed until/)
+    .last()
+    .waitFor();
   await ann.view("Snoozed");
   await ann.open("Cora");
   await look(ann.page, "context-snoozed");

@@ -62,17 +62,20 @@ then = "complete"`;
 const LANGUAGES = [
   {
     subject: "The shop is down",
-    question: "I have paid for my order this morning, but now the website shows nothing but an error. What should I do about that?",
+    question:
+      "I have paid for my order this morning, but now the website shows nothing but an error. What should I do about that?",
     answer: (name) => `Sorry, ${name}. The shop is down.`,
   },
   {
     subject: "Der Shop geht nicht",
-    question: "Ich möchte meine Bestellung abschließen, aber die Seite zeigt seit heute Morgen nur noch einen Fehler. Was ist da los?",
+    question:
+      "Ich möchte meine Bestellung abschließen, aber die Seite zeigt seit heute Morgen nur noch einen Fehler. Was ist da los?",
     answer: (name) => `Entschuldigung, ${name}. Der Shop ist gestört.`,
   },
   {
     subject: "La boutique ne marche pas",
-    question: "Je voudrais terminer ma commande, mais le site affiche une erreur depuis ce matin. Pouvez-vous me dire ce qui se passe ?",
+    question:
+      "Je voudrais terminer ma commande, mais le site affiche une erreur depuis ce matin. Pouvez-vous me dire ce qui se passe ?",
     answer: (name) => `Pardon, ${name}. La boutique est en panne.`,
   },
 ];
@@ -182,7 +185,12 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     await ann.button("Reply", tools).click();
     // A text without a language may well be English.
     await ann.dialog().getByRole("radio", { name: "Patience" }).click();
-    await expect(ann.dialog().getByRole("group", { name: /^English/ }).locator(".chip")).toHaveText("Default text");
+    await expect(
+      ann
+        .dialog()
+        .getByRole("group", { name: /^English/ })
+        .locator(".chip"),
+    ).toHaveText("Default text");
     await ann.dialog().getByRole("radio", { name: "All clear" }).click();
     await expect(ann.dialog().getByRole("group").filter({ hasText: "No translation" })).toHaveText(/^French.*works again/);
   });
@@ -235,7 +243,10 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     await ann.dialog().getByRole("radio", { name: "All clear" }).click();
     await pia.say("And where is my order?");
     await ann.button("Send 2 replies").click();
-    await expect(results.getByRole("listitem")).toHaveText(["Pia: Skipped: the customer has written again", "Omar: Replied · Complete"]);
+    await expect(results.getByRole("listitem")).toHaveText([
+      "Pia: Skipped: the customer has written again",
+      "Omar: Replied · Complete",
+    ]);
     const hasReply = async (caller) => (await caller.texts()).includes("The shop works again.");
     assert.deepEqual([await hasReply(omar), await hasReply(pia)], [true, false]);
   });

@@ -101,8 +101,10 @@ function ar({session:e,chosen:n,onChoose:r}){let i=t(``)
 ,s=a.value?.responses
 ;return k(`fieldset`,{class:`options`,children:[k(`legend`,{class:`unseen`,children:H(`reply.what`)}),k(C,{name:`response`,value:``,checked:!n,onSelect:()=>r(``),children:H(`reply.typed`)}),k(`input`,{class:`field`,type:`search`,"aria-label":H(`reply.find`),placeholder:H(`reply.find`),onInput:({currentTarget:e})=>i.value=e.value,onKeyDown:e=>e.key===`Enter`&&e.preventDefault()}),k(`div`,{class:`scrolls`,children:[s?.map(({name:e})=>k(C,{name:`response`,value:e,checked:e===n,onSelect:()=>r(e),children:g(e)},e)),s?.length===0&&k(`p`,{class:`soft`,children:Y(`responses.none`)}),o.value&&k(`p`,{class:`soft`,children:rt(o.value)})]})]})}
 function or({audience:e,response:t,isOnly:n}){if(!t||!(t.text||t.file))return null;let{text:r,content:i,file:o,language:s}=t
-,c=e.language!==``&&X(t)!==e.language&&(!!s||!n)
-;return k(`div`,{role:`group`,"aria-label":$(e),children:[k(`p`,{children:[k(`b`,{children:$(e)}),` `,c&&k(`span`,{class:`chip untranslated`,children:H(`reply.untranslated`)})]}),k(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:a(d(e.first.nick,e.first.session))})}),k(`div`,{class:`sample`,lang:s,children:[k(ue,{text:M(r,i),markdown:!0}),o&&k(de,{name:o})]})]})}
+,c=!!e.language&&!!s&&X(t)!==e.language
+,l=!n&&!(e.language&&s)
+,u=c?H(`reply.untranslated`):l&&H(`reply.default`)
+;return k(`div`,{role:`group`,"aria-label":$(e),children:[k(`p`,{children:[k(`b`,{children:$(e)}),` `,u&&k(`span`,{class:`chip untranslated`,children:u})]}),k(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:a(d(e.first.nick,e.first.session))})}),k(`div`,{class:`sample`,lang:s,children:[k(ue,{text:M(r,i),markdown:!0}),o&&k(de,{name:o})]})]})}
 function sr({entries:e,onStart:n,onClose:r}){let[i,a]=rr(e)
 ,o=ae(()=>T.now(),[])
 ,s=oe(o)

@@ -38,7 +38,7 @@ pub struct Service {
     /// The unit that owns the service's conversations.
     #[key(Reference("unit"), required)]
     pub unit: String,
-    /// The queue in which its customers wait, unless a flow chooses another.
+    /// The queue in which its customers wait, unless a flow or rule chooses another.
     #[key(Reference("queue"), required)]
     pub queue: String,
     /// Display name. By default the name of the table.
