@@ -14,6 +14,7 @@ use crate::session::event::{
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::outbound::BOT_ACTS;
 use crate::session::sanitize::is_shared;
+use crate::session::{language, reference};
 
 const EMPTY: &str = "is empty";
 const CONTROLS: &str = "contains control characters";
@@ -276,7 +277,10 @@ pub(crate) fn data(
     }
     let kept = old.iter().filter(|(key, _)| !set.contains_key(*key) && !remove.contains(key));
     let all = kept.chain(set.iter().filter(|(key, _)| !remove.contains(key)));
-    let (keys, bytes) = measure(all);
+    // The short values that the server adds by itself take no room from clients.
+    let is_automatic =
+        |key: &str, value: &str| [reference::KEY, language::FOUND].contains(&key) && value.len() <= 20;
+    let (keys, bytes) = measure(all.filter(|(key, value)| !is_automatic(key, value)));
     size("data", keys, limits::DATA_KEYS)?;
     size("data", bytes, limits::DATA_BYTES)
 }
