@@ -410,9 +410,11 @@ impl<'a> Play<'a> {
             }
             EventKind::Queued { queue, .. } => Some(format!("queued {queue}")),
             EventKind::Data { set, removed } => {
-                let set = set.iter().map(|(key, value)| format!("{key}={}", flat(value)));
-                let all = set.chain(removed.iter().map(|key| format!("{key}=")));
-                Some(format!("noted {}", all.collect::<Vec<_>>().join(" ")))
+                // A scene shows what the configuration does, and the language is detected without any.
+                let set = set.iter().filter(|(key, _)| *key != holdfast_domain::session::language::FOUND);
+                let set = set.map(|(key, value)| format!("{key}={}", flat(value)));
+                let all: Vec<_> = set.chain(removed.iter().map(|key| format!("{key}="))).collect();
+                (!all.is_empty()).then(|| format!("noted {}", all.join(" ")))
             }
             EventKind::Disposition { code } => Some(format!("filed {code}")),
             EventKind::IdleAlert { .. } => Some("idle".to_owned()),
