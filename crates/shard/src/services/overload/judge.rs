@@ -29,6 +29,10 @@ const BACKLOG_SMALL: u32 = 16;
 const BACKLOG_CROWDED: u32 = 64;
 /// The smallest backlog that starts the rejections. A busy machine slows a few clients, but piles up nothing.
 const BACKLOG_OVERLOADED: u32 = 256;
+/// For how long that backlog may be a burst, which passes by itself.
+const BURST: Duration = Duration::from_secs(2);
+/// A larger backlog starts the rejections at once.
+const BACKLOG_BURST_MAX: u32 = 1_024;
 /// How long a state lasts after its last evidence.
 const HOLD: Duration = Duration::from_secs(5);
 /// How much longer than a new conversation a running one may have to wait.
@@ -79,6 +83,8 @@ pub struct Judge {
     queued_samples: u32,
     /// The smallest backlog of the queued samples.
     least_backlog: u32,
+    /// For how long the backlog has been large enough for rejections.
+    piled_for: Duration,
     crowded_until: Duration,
     overloaded_since: Duration,
     overloaded_until: Duration,
@@ -122,9 +128,13 @@ impl Judge {
         if now >= self.sample.began + SAMPLE {
             let sample = std::mem::replace(&mut self.sample, Sample { began: now, ..Sample::default() });
             self.completed = self.completed * 3 / 4 + sample.count;
-            self.elapsed = self.elapsed * 3 / 4 + (now - sample.began).min(SAMPLE_MAX);
+            let lasted = (now - sample.began).min(SAMPLE_MAX);
+            self.elapsed = self.elapsed * 3 / 4 + lasted;
             let cpu = self.cpu_queue(now);
-            self.assess(sample.waited / sample.count + cpu.wait, self.backlog + cpu.backlog, now);
+            let backlog = self.backlog + cpu.backlog;
+            self.piled_for =
+                if backlog < BACKLOG_OVERLOADED { Duration::ZERO } else { self.piled_for + lasted };
+            self.assess(sample.waited / sample.count + cpu.wait, backlog, now);
         }
     }
 
@@ -149,7 +159,8 @@ impl Judge {
             return;
         }
         self.crowded_until = now + HOLD;
-        if !is_overloaded && backlog >= BACKLOG_OVERLOADED.max(self.least_backlog * 3 / 2) {
+        let is_burst = self.piled_for < BURST && backlog <= BACKLOG_BURST_MAX;
+        if !is_overloaded && !is_burst && backlog >= self.least_backlog * 3 / 2 {
             (self.overloaded_since, self.overloaded_until) = (now, now + HOLD);
         }
     }

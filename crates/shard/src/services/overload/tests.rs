@@ -120,6 +120,13 @@ fn a_store_that_is_slow_at_any_load_rejects_and_pauses_nothing() {
 }
 
 #[test]
+fn a_burst_that_passes_by_itself_rejects_nothing() {
+    let mut model = Model::calm();
+    assert_eq!(model.run(1, Second { new: 1_400, ..CALM }).rejected(), 0);
+    assert_eq!(model.run(5, CALM).rejected(), 0);
+}
+
+#[test]
 fn stalls_reject_nothing() {
     let mut model = Model::calm();
     for seconds in [1, 3, 1] {
@@ -140,7 +147,7 @@ fn requests_that_pile_up_before_the_cpu_are_an_overload_although_the_store_is_fa
     let mut now = Duration::from_secs(1);
     let mut rejected_at = None;
     // Each request takes a millisecond, and twice as many arrive meanwhile.
-    for queued in [25, 50, 100, 200, 400, 800] {
+    for queued in [25, 50, 100, 200, 400, 800, 1_600] {
         assert!(judge.begin_probe(now));
         for _ in 0..queued {
             if !judge.admits(Demand::New, now) {
@@ -153,6 +160,6 @@ fn requests_that_pile_up_before_the_cpu_are_an_overload_although_the_store_is_fa
         }
         judge.end_probe(now);
     }
-    assert_eq!(rejected_at, Some(800));
+    assert_eq!(rejected_at, Some(1_600));
     assert!(judge.admits(Demand::New, now + Duration::from_secs(1)), "an idle node forgets the queue");
 }
