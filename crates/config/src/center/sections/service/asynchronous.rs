@@ -38,7 +38,7 @@ pub struct Asynchronous {
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
     /// The mailbox for replies to this service's emails, which also sends them without `[mail]`. By default
-    /// its own, the one with that table's address, or the unit's.
+    /// its own, one with that table's address, or the unit's.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }
