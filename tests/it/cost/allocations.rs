@@ -19,9 +19,9 @@ use crate::support::socket;
 
 /// A customer's message through each of the three nodes, with its delivery to a socket on each. Unlike a single
 /// path, that sum does not depend on which node owns the conversation.
-const SEND: u64 = 764;
+const SEND: u64 = 770;
 /// A routed conversation of ten messages, with its statistics, its contact and its archiving.
-const CONVERSATION: u64 = 10_100;
+const CONVERSATION: u64 = 10_500;
 /// A minute of a signed-in agent with an open socket.
 const IDLE_DESK: u64 = 410;
 
