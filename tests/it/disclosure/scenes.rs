@@ -142,7 +142,7 @@ impl Run {
     }
 
     fn has_read_newest(&self) -> bool {
-        let newest = self.model.words.last().map(|word| word.step);
+        let newest = self.model.words.iter().rfind(|word| word.content != "credential").map(|word| word.step);
         let mut read = self.last_read.iter().map(|word| &self.model.words[*word]);
         read.any(|word| Some(word.step) == newest && ["message", "subject"].contains(&word.content.as_str()))
     }
