@@ -138,7 +138,7 @@ async function adminConsole(page, node) {
   await sue.create("Flows", "Menu", "Route by topic");
   await sue.press("Start the trial");
   await sue.press(await sue.field("Answer 2").inputValue());
-  await page.getByText("Waiting in the queue").waitFor();
+  await page.getByText("Waiting for the team").waitFor();
   await shoot(page, "flow-editor", { width: 1366, height: 768 });
 }
 
