@@ -394,9 +394,7 @@ fn is_part_of(stored: &TagChange, change: &TagChange) -> bool {
 }
 
 fn same_init(init: &SessionInit, stored: &SessionInit, masked: bool) -> bool {
-    // The owner adds the reference.
-    let mut data = stored.data.clone();
-    data.retain(|key, _| key != super::reference::KEY || init.data.contains_key(key));
+    let data = super::reference::requested_data(init, stored);
     init.service == stored.service
         && init.identity == stored.identity
         && init.creator == stored.creator

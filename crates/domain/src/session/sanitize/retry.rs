@@ -42,7 +42,8 @@ fn agrees(act: &Act, stored: &EventKind) -> bool {
             matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))
         }
         Act::Create { init, .. } => matches!(stored, EventKind::Created(stored)
-            if has_values(&init.contact, &stored.contact) && has_values(&init.data, &stored.data)),
+            if has_values(&init.contact, &stored.contact)
+                && has_values(&init.data, &crate::session::reference::requested_data(init, stored))),
         Act::Consult(consult) => stored
             .text_fields()
             .iter()
