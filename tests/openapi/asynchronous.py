@@ -12,6 +12,7 @@ queue = "support"
 async = true
 identity_key = "the tour signs its identities with this key"
 identity_claims = false
+resume_by_identity = true
 
 [service.shared]
 unit = "demo"
