@@ -105,7 +105,7 @@ test("articles, the answer bot and agent assist", async ({ startNode, person }) 
   await setUp(sue, node.staff);
 
   const kim = new Customer(await person({ width: 400, height: 720 }), "Kim");
-  await kim.begin(node.public, "Kim", "How do I return an item?");
+  await kim.begin(node.public, "Kim", "How do I return an item?", { hasHome: true });
   await press(kim.page, "Returns");
   await kim.sees(`You have 30 days. ${MARKUP}`);
   await look(kim.page, "widget-answer");
@@ -117,6 +117,7 @@ test("articles, the answer bot and agent assist", async ({ startNode, person }) 
   const uta = new Customer(await person(undefined, { locale: "de" }), "Uta");
   uta.box = () => uta.page.locator(".composer textarea");
   await uta.page.goto(`${node.public}/chat?service=support`);
+  await press(uta.page, "Nachricht schreiben");
   await uta.page.getByLabel("Ihr Name").fill("Uta");
   await uta.page.getByLabel("Ihre Frage").fill(QUESTION);
   await uta.page.locator("button[type=submit]").click();
@@ -152,7 +153,7 @@ test("articles, the answer bot and agent assist", async ({ startNode, person }) 
 
   await writeMissingArticle(sue.page, node.staff);
   const max = new Customer(await person(), "Max");
-  await max.begin(node.public, "Max", QUESTION);
+  await max.begin(node.public, "Max", QUESTION, { hasHome: true });
   await press(max.page, "Gift wrap");
   await press(sue.page, "Versions");
   await press(sue.page, "Compare");

@@ -96,8 +96,9 @@ export class Customer extends ChatPage {
 
   box() { return this.page.getByLabel("Message", { exact: true }); }
 
-  async begin(url, nick, question) {
+  async begin(url, nick, question, { hasHome = false } = {}) {
     await this.page.goto(`${url}/chat?service=support`);
+    if (hasHome) await this.page.getByRole("button", { name: "Send us a message" }).click();
     await this.page.getByLabel("Your name").fill(nick);
     await this.page.getByLabel("Your question").fill(question);
     await this.page.getByRole("button", { name: "Start chat" }).click();
