@@ -85,7 +85,7 @@ export class ReportsPage extends Agent {
   async tab(name) {
     await this.page
       .locator(".report-tabs")
-      .getByRole("link", { name: new RegExp(`^${name}$`, "i") })
+      .getByRole("link", { name: new RegExp(`^${name === "queues" ? "teams" : name}$`, "i") })
       .click();
     await this.loaded();
   }

@@ -87,8 +87,8 @@ async function downloads(sue, api) {
     assert.deepEqual(files.toSorted(), expected.toSorted(), `the files of ${tab}`);
   }
   await sue.tab("queues");
-  assert.equal((await save("Queue table: CSV")).name, `report-by-queue_${PERIOD.from}_${PERIOD.to}.csv`);
-  const table = await save("Per Queue: CSV");
+  assert.equal((await save("Team table: CSV")).name, `report-by-queue_${PERIOD.from}_${PERIOD.to}.csv`);
+  const table = await save("Per Team: CSV");
   const expected = await api.fetch("statistics", { ...PERIOD, of: "queue", format: "csv" });
   assert.equal(table.bytes.toString(), `\ufeff${await expected.text()}`);
   const { bytes } = await save("Conversations: Parquet");
