@@ -23,7 +23,7 @@ impl Caller {
         let [is_visible, shows_headers] = [Permission::SeeChannels, Permission::ReviewEmail]
             .map(|it| self.rights().covers(it, &service.unit, false));
         let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
-        let _permit = LISTINGS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+        let _permit = LISTINGS.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
         let listed = channels.unread_emails(name, mailbox, cursor).await;
         let (mut emails, next) = listed.map_err(server_failure)?;
         self.audit_list(format!("review:{name}"));
@@ -50,7 +50,7 @@ impl Caller {
                 let detail = "Only supervisors may release an email.";
                 return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
             }
-            let _permit = LISTINGS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+            let _permit = LISTINGS.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
             let is_found = channels.release_email(name, mailbox, id).await.map_err(server_failure)?;
             if is_found { Ok(()) } else { Err(Problem::from(Code::NotFound)) }
         };

@@ -186,7 +186,7 @@ impl Versions<'_> {
             .console
             .admitted
             .try_acquire()
-            .map_err(|_| Problem::retry_after(Code::Busy, 1_000))
+            .map_err(|_| crate::http::meter::busy("turns", 1_000))
     }
 
     /// Runs work whose cost grows with the size of the configuration.

@@ -89,7 +89,7 @@ async fn test_action(
     test.request["test"] = true.into();
     test.sent = true;
     let outbound = state.outbound.get().ok_or(Code::Closing)?;
-    let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+    let _permit = RUNNING.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
     state.audit_access(&caller.event("integration_test").object(format!("action:{name}")), true);
     let started = state.runtime.monotonic();
     let reply = tokio::select! {

@@ -55,7 +55,7 @@ async fn check_channel(
     LargeBody(body): LargeBody<ChannelCheckRequest, BODY_BYTES>,
 ) -> Result<Json<ChannelCheck>, Problem> {
     let (channels, account) = account(&state, &name)?;
-    let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+    let _permit = RUNNING.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
     let action = if body.register { "register" } else { "check" };
     let event = caller.event("integration_test").object(format!("channel:{name}")).detail(action);
     state.audit_access(&event, true);

@@ -67,7 +67,7 @@ async fn test_integration(
     let (outbound, log) = state.outbound.get().zip(state.audit_log.get()).ok_or(Code::Closing)?;
     let center = state.center();
     let kind = find(&center, &word, &name)?;
-    let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+    let _permit = RUNNING.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
     state.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
     let started = state.runtime.monotonic();
     let mut findings = Vec::new();

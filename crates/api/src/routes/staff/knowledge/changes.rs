@@ -393,7 +393,7 @@ async fn import_articles(
     edit: Edit,
     LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES>,
 ) -> Result<Json<ArticleChanges>, Problem> {
-    let permit = IMPORTS.try_acquire().map_err(|_| Code::Busy)?;
+    let permit = IMPORTS.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
     let removal = body.removal(&edit.state.center());
     let overwrites = body.overwrite;
     let (read, _permit) = edit.state.blocking(move || (body.read(), permit)).await?;
