@@ -14,9 +14,9 @@ use crate::providers::Simulator;
 use crate::report::Report;
 
 const CHANNEL: &str = "whatsapp";
-/// A thread sends only this many bot messages in an hour (`docs/administration/channels/sending.md`). In a
-/// long round, the last turn is kept for after the fault.
-const TURNS_MAX: u32 = 30;
+/// A thread sends only 30 bot messages in an hour (`docs/administration/channels/sending.md`), and the first
+/// announces the bot. In a long round, the last turn is kept for after the fault.
+const TURNS_MAX: u32 = 29;
 const SERVICE: &str = r#"
 [service.channel]
 unit = "side"
