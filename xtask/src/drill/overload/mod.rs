@@ -1,5 +1,6 @@
 //! `cargo xtask drill overload`: finds the capacity of three nodes, and offers three times as many new
-//! conversations while `holdfast load` keeps other chats running. The second surge also loses a node.
+//! conversations while `holdfast load` keeps other chats running. The second surge also loses a node. Before
+//! them, one client floods its conversation.
 
 mod visitors;
 
@@ -25,6 +26,8 @@ use crate::report::{Bound, Report};
 const STEPS: [usize; 2] = [48, 144];
 /// The most visitors at once.
 const CONNECTIONS: usize = 1_500;
+/// The connections of the client that floods.
+const FLOOD_CONNECTIONS: usize = 200;
 const WINDOW: Duration = Duration::from_secs(4);
 const SURGE: Duration = Duration::from_secs(20);
 /// The start of a surge, in which the nodes must notice it. Its latency is reported separately.
@@ -91,6 +94,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let peak = capacity(&nodes, Duration::from_secs(args.warm_up))?;
     report.headline("capacity", peak, "writes/s");
     let memory = peak_memory(cluster)?;
+    eprintln!("--- one client floods its conversation for {RECOVERY:?}");
+    let flooded = unix()..unix() + micros(RECOVERY);
+    let requests = visitors::flood(&nodes, FLOOD_CONNECTIONS, RECOVERY)?;
+    report.headline("flood: requests of one client", requests as f64 / RECOVERY.as_secs_f64(), "/s");
     let rate = f64::from(args.times) * peak / visitors::WRITES as f64;
     let surges = [surge(cluster, &nodes, rate, false)?, surge(cluster, &nodes, rate, true)?];
     let growth = (peak_memory(cluster)? - memory) / 1e6;
@@ -102,6 +109,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let history = History::read(&history)?;
     let normal = p99(&history, &healthy);
     report.headline("healthy: p99 of running chats", normal, "ms");
+    report.bounded("flood: p99 of running chats", p99(&history, &flooded), "ms", Bound::Most(500.0));
     for surge in &surges {
         add_figures(&mut report, surge, &history, (peak, normal));
         verify(&mut report, surge, &nodes)?;

@@ -76,13 +76,7 @@ impl<'a> Visitor<'a> {
         (key, body): (&str, &str),
         may_leave: bool,
     ) -> anyhow::Result<Option<String>> {
-        let bearer =
-            if token.is_empty() { String::new() } else { format!("authorization: Bearer {token}\r\n") };
-        let request = format!(
-            "{line} HTTP/1.1\r\nhost: drill\r\n{bearer}idempotency-key: {key}\r\n\
-             content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
-            body.len()
-        );
+        let request = request((line, token), (key, body));
         for attempt in 0..ATTEMPTS {
             match self.exchange(&request) {
                 Ok((200..300, body)) => return Ok(Some(body)),
@@ -135,6 +129,15 @@ impl<'a> Visitor<'a> {
     }
 }
 
+fn request((line, token): (&str, &str), (key, body): (&str, &str)) -> String {
+    let bearer = if token.is_empty() { String::new() } else { format!("authorization: Bearer {token}\r\n") };
+    format!(
+        "{line} HTTP/1.1\r\nhost: drill\r\n{bearer}idempotency-key: {key}\r\n\
+         content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+        body.len()
+    )
+}
+
 fn field<'a>(json: &'a str, name: &str) -> anyhow::Result<&'a str> {
     let rest = json.split_once(&format!("\"{name}\":\"")).with_context(|| format!("no {name} in {json}"))?.1;
     rest.split('"').next().context("an unterminated string")
@@ -174,6 +177,28 @@ pub fn play(
         ensure!(!all.completed.is_empty(), "no visitor completed a conversation");
         Ok(all)
     })
+}
+
+/// One client sends to its conversation on `connections` connections for `time`, and never backs off. Returns
+/// the number of its requests.
+pub fn flood(nodes: &[SocketAddr], connections: usize, time: Duration) -> anyhow::Result<u64> {
+    let key = format!("{:032x}", creation_key(unix(), 0));
+    let created = Visitor::new(nodes, 0).create(&key, false)?.unwrap_or_default();
+    let line = format!("POST /v1/sessions/{}/messages", field(&created, "session")?);
+    let (token, end, sent) = (field(&created, "token")?, unix() + micros(time), AtomicU64::new(0));
+    let connection = |index| {
+        let mut visitor = Visitor::new(nodes, index);
+        while unix() < end {
+            let key = format!("flood-{}", sent.fetch_add(1, Relaxed));
+            visitor.exchange(&request((&line, token), (&key, r#"{"text":"flood"}"#)))?;
+        }
+        anyhow::Ok(())
+    };
+    std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..connections).map(|index| scope.spawn(move || connection(index))).collect();
+        threads.into_iter().try_for_each(|thread| thread.join().ok().context("the flood panicked")?)
+    })?;
+    Ok(sent.into_inner())
 }
 
 /// A unique number whose digits vary, as those of an anonymous caller's key must.
