@@ -11,6 +11,7 @@ use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
 use holdfast_base::limits;
 use holdfast_cluster::link::{LinkState, Links};
 use holdfast_runtime::Runtime;
+use holdfast_shard::router::edge::EdgeView;
 use holdfast_shard_api::BoxFuture;
 
 use crate::listeners::tunnel;
@@ -18,21 +19,24 @@ use crate::listeners::tunnel;
 /// Opens tunnels over the edge's links.
 pub(super) struct Tunnels {
     links: Arc<Links>,
+    view: Arc<EdgeView>,
     runtime: Arc<dyn Runtime>,
     turn: AtomicUsize,
 }
 
 impl Tunnels {
-    pub(super) fn new(links: Arc<Links>, runtime: Arc<dyn Runtime>) -> Self {
-        Self { links, runtime, turn: AtomicUsize::new(0) }
+    pub(super) fn new(links: Arc<Links>, view: Arc<EdgeView>, runtime: Arc<dyn Runtime>) -> Self {
+        Self { links, view, runtime, turn: AtomicUsize::new(0) }
     }
 
-    /// The nodes in round-robin order, connected ones first.
+    /// The nodes in round-robin order, those that accept clients first.
     fn nodes(&self) -> Vec<Arc<str>> {
         let mut nodes = self.links.states();
         let first = self.turn.fetch_add(1, Ordering::Relaxed) % nodes.len().max(1);
         nodes.rotate_left(first);
-        nodes.sort_by_key(|(_, state)| *state != LinkState::Connected);
+        nodes.sort_by_key(|(node, state)| {
+            (*state != LinkState::Connected, !self.view.accepts_clients(&node.name))
+        });
         nodes.into_iter().map(|(node, _)| node.name).collect()
     }
 }

@@ -70,7 +70,9 @@ async fn start(
     let audit = Arc::new(audit);
     let client_rules = client_rules(settings);
     let shared = ApiState::new((router, signer), runtime.clone(), audit, client_rules, None);
-    shared.file_relay.get_or_init(|| Box::new(files::Tunnels::new(links.clone(), runtime.clone())));
+    shared
+        .file_relay
+        .get_or_init(|| Box::new(files::Tunnels::new(links.clone(), edge_view.clone(), runtime.clone())));
     shared.watch_isolation(edge_view.isolated());
     runtime.spawn(Box::pin(renew(shared.clone(), edge_view.clone())));
     let counted = edge_view.clone();

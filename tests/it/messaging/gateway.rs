@@ -308,7 +308,7 @@ async fn an_agents_typing_reaches_the_phone() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_edge_passes_webhooks_to_a_node() {
+async fn an_edge_passes_webhooks_to_a_node_even_if_it_is_slow() {
     let inner = InProcess::start().await;
     let api = accepting_api().await;
     let router = inner.shards.router.clone();
@@ -333,6 +333,8 @@ async fn an_edge_passes_webhooks_to_a_node() {
     };
     let open = async || router.open_conversation("wa", &["12025550101".to_owned()]).await.expect("a lookup");
     assert_eq!(status(&body).await, StatusCode::SERVICE_UNAVAILABLE);
+    node.watch_isolation(holdfast_runtime::watch::channel(true).1);
+    node.streams.until_isolated().await;
     *tunnel.lock() = Some(holdfast_api::files_of_edges(node));
     assert_eq!((status("another body").await, open().await), (StatusCode::FORBIDDEN, None));
     assert_eq!(status(&body).await, StatusCode::OK);

@@ -36,14 +36,12 @@ static BODIES: Semaphore = Semaphore::const_new(64 << 20);
 /// Verified requests in progress, by channel.
 static POSTS: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
 
+/// An isolated node tries too: it may only be slow, and some providers never repeat a request.
 pub(super) async fn handle(
     State(state): State<Arc<ApiState>>,
     Path(name): Path<String>,
     request: Request,
 ) -> Result<Response, Problem> {
-    if state.streams.is_isolated() {
-        return Err(Code::Partitioned.into());
-    }
     let Some(channels) = state.channels.get() else {
         // The provider must retry, whatever kept the edge from reaching a node.
         return relay::forward(&state, request).await.map_err(|_| Code::Unknown.into());

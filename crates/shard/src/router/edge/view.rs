@@ -132,6 +132,12 @@ impl EdgeView {
         self.isolated.subscribe()
     }
 
+    /// Whether the node is sending heartbeats, and accepts clients.
+    #[must_use]
+    pub fn accepts_clients(&self, node: &str) -> bool {
+        self.heartbeats.lock().iter().any(|((name, _), is_isolated)| **name == *node && !is_isolated)
+    }
+
     /// The number of nodes that are sending heartbeats.
     #[must_use]
     pub fn count(&self) -> usize {

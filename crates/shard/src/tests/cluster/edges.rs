@@ -139,6 +139,20 @@ fn a_pending_request_completes_after_its_frozen_owner_is_evicted() {
 }
 
 #[test]
+fn an_edge_knows_which_node_accepts_no_clients() {
+    play(async {
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+        let edge = fleet.edge("dmz").await;
+        for is_cut in [false, true, false] {
+            members[1].store_link().cut(is_cut);
+            while ["a", "b"].map(|node| edge.edge_view.accepts_clients(node)) != [true, !is_cut] {
+                members[0].pass(10).await;
+            }
+        }
+    });
+}
+
+#[test]
 fn an_edge_is_isolated_while_it_reaches_no_node() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
