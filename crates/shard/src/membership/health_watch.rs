@@ -18,7 +18,7 @@ use tokio::sync::Notify;
 
 use super::sites::{Cause, Isolation};
 use crate::services::NodeServices;
-use crate::services::health::{Peer, ServingState};
+use crate::services::health::{LOSSY_FROM, Peer, ServingState};
 
 /// The timeout of a request for a report. It spans a stall of the node that asks.
 const REPORT_WITHIN: Duration = Duration::from_secs(2);
@@ -62,7 +62,9 @@ impl HealthWatch {
         let mut withdrawn_at = None;
         loop {
             match self.compare(me).await {
-                ServingState::Serving => {}
+                ServingState::Serving => {
+                    isolation.set(Cause::Slow, false);
+                }
                 ServingState::Announced => continue,
                 ServingState::Withdrawn => {
                     let since = *withdrawn_at.get_or_insert_with(|| self.withdraw(isolation));
@@ -95,7 +97,7 @@ impl HealthWatch {
         let own = self.services.health_report();
         let why = match own {
             HealthReport { is_flapping: true, .. } => "flapping",
-            HealthReport { loss_percent: 1.., .. } => "packet loss",
+            HealthReport { loss_percent: LOSSY_FROM.., .. } => "packet loss",
             _ => "slow",
         };
         tracing::warn!(
@@ -103,7 +105,6 @@ impl HealthWatch {
             millis = own.delay_ms(),
             "this node is slower than its peers; giving up its shards"
         );
-        holdfast_metrics::health().is_withdrawn.set(1);
         isolation.set(Cause::Slow, true);
         self.services.uptime()
     }

@@ -23,7 +23,7 @@ use tokio::sync::Notify;
 use super::Drain;
 use super::fences::Fences;
 use super::shutdown::Shutdown;
-use super::sites::{PARALLEL_HANDOVERS, Probation};
+use super::sites::{LOCAL_PROBATION, PARALLEL_HANDOVERS, PROBATION, Probation};
 use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
 use crate::fence::{CheckPace, FenceChecks};
 use crate::services::NodeServices;
@@ -287,10 +287,11 @@ impl RunningIncarnation {
     /// Releases surplus shards, a few at a time.
     fn hand_over(&mut self, map: &Map) {
         let now = self.services.uptime();
+        let spans_sites = self.peers.round_trip().is_some();
+        self.probation.observe(map, now + if spans_sites { PROBATION } else { LOCAL_PROBATION });
         let at_once = if self.services.health.lock().is_withdrawn() {
             SLOW_HANDOVERS
-        } else if self.peers.round_trip().is_some() {
-            self.probation.observe(map, now);
+        } else if spans_sites {
             PARALLEL_HANDOVERS
         } else {
             limits::HANDED_OVER_AT_ONCE

@@ -152,6 +152,7 @@ impl Membership {
                 }
                 EndReason::Cut => {
                     tracing::error!(%incarnation, "the store responds to other nodes but not to this one; failing over its shards");
+                    self.isolated.set(Cause::Slow, true);
                     self.evict(incarnation).await;
                 }
                 EndReason::Fenced => self.fenced().await,
@@ -176,8 +177,6 @@ impl Membership {
         let was_planned =
             over == EndReason::Stopped || self.end_reason(incarnation) == Some(Reason::Operator);
         self.services.health.lock().record_end(was_planned, self.services.uptime());
-        holdfast_metrics::health().is_withdrawn.set(0);
-        self.isolated.set(Cause::Slow, false);
         over
     }
 

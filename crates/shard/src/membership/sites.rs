@@ -1,5 +1,6 @@
 //! The membership rules of a cluster that spans sites. They affect availability only: fences keep the data
-//! safe whatever is decided here. None applies unless [`Peers::round_trip`] is set.
+//! safe whatever is decided here. Only isolation and a short probation apply without
+//! [`Peers::round_trip`].
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +22,9 @@ use crate::services::NodeServices;
 /// them over one by one could exceed the stop deadline.
 pub(super) const PARALLEL_HANDOVERS: usize = 8;
 /// How long a node must stay up after a network failure before shards are rebalanced to it.
-const PROBATION: Duration = Duration::from_secs(60);
+pub(super) const PROBATION: Duration = Duration::from_secs(60);
+/// The same within one site. It gives a node that is still sick the time to withdraw again.
+pub(super) const LOCAL_PROBATION: Duration = Duration::from_secs(1);
 /// The interval of the checks for a partition.
 pub(super) const CHECK_EVERY: Duration = Duration::from_millis(500);
 
@@ -32,7 +35,7 @@ pub(super) enum Cause {
     Evicted,
     /// It reaches neither the store nor another site, so it cannot find out whether it was evicted.
     Minority,
-    /// It is much slower than its peers.
+    /// It is much slower than its peers, or it alone cannot reach the store.
     Slow,
 }
 
@@ -53,6 +56,7 @@ impl Isolation {
         let mut causes = self.causes.lock();
         let has_changed = std::mem::replace(&mut causes[cause as usize], applies) != applies;
         if has_changed {
+            holdfast_metrics::health().is_withdrawn.set(causes[Cause::Slow as usize].into());
             let is_isolated = causes.contains(&true);
             holdfast_metrics::sites().isolated.set(i64::from(is_isolated));
             self.published.send_replace(is_isolated);
@@ -127,22 +131,22 @@ impl Reach {
     }
 }
 
-/// The incarnations that joined after a network failure, and when this node first saw each of them.
+/// The incarnations that joined after a network failure, and when the probation of each ends.
 /// Rebalancing to them is delayed; otherwise, a flapping link would interrupt a third of all conversations
 /// each time it fails.
 #[derive(Default)]
 pub(super) struct Probation(BTreeMap<Incarnation, Duration>);
 
 impl Probation {
-    pub(super) fn observe(&mut self, map: &Map, now: Duration) {
+    pub(super) fn observe(&mut self, map: &Map, ends: Duration) {
         self.0.retain(|incarnation, _| map.state(*incarnation) == Some(State::Up));
         for incarnation in map.in_state(State::Up).filter(|it| follows_network_failure(map, *it)) {
-            self.0.entry(incarnation).or_insert(now);
+            self.0.entry(incarnation).or_insert(ends);
         }
     }
 
     pub(super) fn is_over(&self, incarnation: Incarnation, now: Duration) -> bool {
-        self.0.get(&incarnation).is_none_or(|since| now >= *since + PROBATION)
+        self.0.get(&incarnation).is_none_or(|ends| now >= *ends)
     }
 }
 

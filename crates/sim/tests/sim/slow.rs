@@ -61,6 +61,18 @@ fn a_node_with_a_slow_store_link_hands_over_and_returns() {
 }
 
 #[test]
+fn a_withdrawn_node_that_gets_even_slower_accepts_no_clients() {
+    run(1, 3, 0, |nodes| {
+        nodes.slow_down("b", 300);
+        assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
+        nodes.slow_down("b", 900);
+        assert!(!within(nodes.world, 20, || !nodes.is_withdrawn("b")));
+        nodes.slow_down("b", 0);
+        assert!(within(nodes.world, 20, || nodes.is_balanced()));
+    });
+}
+
+#[test]
 fn a_store_that_is_slow_for_all_moves_no_shard() {
     run(1, 3, 0, |nodes| {
         let changes = nodes.cluster.log().changes();
@@ -76,11 +88,13 @@ fn a_store_that_is_slow_for_all_moves_no_shard() {
 fn a_node_that_was_evicted_twice_gets_no_shards_until_it_is_steady() {
     run(1, 3, 0, |nodes| {
         nodes.cluster.evict("b", Reason::Silent);
-        assert!(within(nodes.world, 2, || nodes.is_balanced()), "one eviction costs no shards");
+        assert!(within(nodes.world, 3, || nodes.is_balanced()), "one eviction costs no shards");
         within(nodes.world, 4, || false);
         nodes.cluster.evict("b", Reason::Silent);
         assert!(within(nodes.world, 2, || nodes.is_withdrawn("b")));
-        assert!(!within(nodes.world, 7, || !nodes.is_withdrawn("b")));
+        within(nodes.world, 2, || false);
+        nodes.cluster.evict("b", Reason::Silent);
+        assert!(!within(nodes.world, 7, || !nodes.is_withdrawn("b")), "a rejoin ends no withdrawal");
         assert!(within(nodes.world, 8, || nodes.is_balanced()));
     });
 }

@@ -18,7 +18,7 @@ const PROBES: usize = 7;
 /// An outlier's delay or packet loss is at least this multiple of its peers' median.
 const OUTLIER_RATIO: u32 = 5;
 /// A node that loses fewer of its packets than this percentage is no outlier.
-const LOSSY_FROM: u32 = 3;
+pub const LOSSY_FROM: u32 = 3;
 /// Consecutive comparisons that must find an outlier. Peers that slow down too notice it meanwhile.
 const CONFIRMATIONS: u32 = 3;
 /// How many peers must be up to take the shards.

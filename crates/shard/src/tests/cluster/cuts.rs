@@ -35,12 +35,13 @@ fn an_owner_cut_off_from_the_store_gives_up_its_shards() {
             members[1].store_link().cut(true);
             fleet.until(|shares| shares.get("a") == Some(&16)).await;
             acked.grows_by(200).await;
-            assert!(!*members[1].isolated().borrow(), "b reaches its peers and must not be isolated");
+            assert!(*members[1].isolated().borrow(), "b must send its clients elsewhere");
             members[1].store_link().cut(false);
         };
         talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
         acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
+        assert!(!*members[1].isolated().borrow());
     });
 }
 
