@@ -23,6 +23,18 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         node.router.apply_center(0, center() + CHANNELS).await.unwrap();
         accepted(&node.create(session(1)).await);
 
+        let event = |address: &str, id: &str| InboundEvent {
+            addresses: vec![address.into()],
+            provider_id: id.into(),
+            sent_at: None,
+            nick: None,
+            facts: Default::default(),
+            data: Default::default(),
+            kind: text("Hello"),
+        };
+        let (running, new) = ("4915155501234", "4915155505678");
+        node.router.receive("wa", event(running, "1")).await.unwrap();
+
         let mut backlog = VecDeque::new();
         for _ in 0..12 {
             backlog.extend((0..200).map(|_| overload.begin()));
@@ -34,21 +46,13 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         assert!(answers.iter().map(accepted).is_sorted(), "a flood waits, and keeps its order");
         assert_eq!(node.create(session(2)).await, Err(RequestError::Busy { retry_ms: 2_000 }));
         assert!(accepted(&node.create(session(1)).await).1, "a retry gets its original result");
+        assert!(node.router.receive("wa", event(running, "2")).await.is_ok(), "this conversation is running");
+        assert!(node.router.receive("wa", event(new, "3")).await.is_err(), "WhatsApp sends it again");
 
         clock.advance(3_000);
         let late = || node.say(&customer, session(1), ("late", None, "late"));
         assert_eq!(late().await, Err(RequestError::Busy { retry_ms: 1_000 }));
-        let event = InboundEvent {
-            addresses: vec!["4915155501234".into()],
-            provider_id: "1".into(),
-            sent_at: None,
-            nick: None,
-            facts: Default::default(),
-            data: Default::default(),
-            kind: text("Hello"),
-        };
-        assert!(node.router.receive("wa", event.clone()).await.is_err(), "WhatsApp sends it again");
-        assert!(node.router.receive("sms", event).await.is_ok(), "Twilio would not");
+        assert!(node.router.receive("sms", event(new, "4")).await.is_ok(), "Twilio would not send it again");
 
         backlog.clear();
         assert!(!accepted(&late().await).1);

@@ -23,12 +23,13 @@ use crate::services::overload::Demand;
 use crate::services::recovery::RecoveryPermit;
 
 impl Worker {
-    /// Whether the input starts a conversation, or is a channel's event, and will come again. The retry of a
-    /// creation that is in memory gets its original result.
+    /// Whether the input starts a conversation, or is a channel's event for a dormant one, and will come again.
+    /// The retry of a creation that is in memory gets its original result.
     fn can_come_later(&self, input: &PendingInput, is_open: bool) -> bool {
         let PendingInput::Session(ToSession::Act(_, request, _)) = input else { return false };
         let is_event = matches!(request.act, Act::ReceiveChannelEvent(_));
-        (is_event || (!is_open && request.act.session_init().is_some()))
+        !is_open
+            && (is_event || request.act.session_init().is_some())
             && !self.is_sent_only_once(&request.act)
     }
 
