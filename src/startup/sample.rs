@@ -24,7 +24,18 @@ pub(super) async fn center(
     let text =
         if has_history { fill(options, router, runtime).await? } else { Some(demo::CENTER.to_owned()) };
     let inbox = if options.sample_inbox { holdfast_sample_data::INBOX_CENTER } else { "" };
-    Ok(text.map(|text| text + inbox + tables.as_str()))
+    Ok(text.map(|text| share_mailbox(text + inbox + tables.as_str())))
+}
+
+/// The demo's services have different titles but are one shop, so they all name the mock mailbox.
+fn share_mailbox(text: String) -> String {
+    if !text.contains("\n[channel.email]\n") {
+        return text;
+    }
+    ["support", "sales", "orders"].iter().fold(text, |text, name| {
+        let header = format!("[service.{name}]\n");
+        text.replacen(&header, &format!("{header}email_channel = \"email\"\n"), 1)
+    })
 }
 
 /// Generates the history. Returns the matching configuration, or `None` if the store is not empty.

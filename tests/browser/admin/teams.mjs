@@ -7,9 +7,11 @@ import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect } from "@playwright/test";
+import { SHOP } from "../support/cluster.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
+import { freePorts } from "../support/node.mjs";
 import { startSimulator } from "../support/simulator.mjs";
-import { Admin, LAPTOP, PASSWORD } from "./support.mjs";
+import { Admin, account, LAPTOP, PASSWORD } from "./support.mjs";
 
 const ACTIONS_MAX = 80;
 const TEAMS = [
@@ -185,4 +187,33 @@ test("two brands and three language teams", async ({ folder, startNode, person }
   await checkFlow(ann);
   await checkArticle(ann, node);
   assert.deepEqual(ann.errors, []);
+});
+
+const mailbox = (port) => `title = "Nordhaus"
+async = true
+[channel.email]
+kind = "email"
+title = "Nordhaus mail"
+service = "support"
+from = "help@nordhaus.test"
+imap = "imap://127.0.0.1:${port}?tls=none"
+smtp = "smtp://127.0.0.1:${port}?tls=none"
+password = "secret"
+since = "2020-01-01"
+[service_defaults]
+leave_message = true
+`;
+
+test("a new brand is told that it has no mailbox, and can choose one", async ({ startNode, person }) => {
+  const [port] = await freePorts(1);
+  const node = await startNode(SHOP + mailbox(port) + account("ann", "admin", "agent"));
+  const ann = await Admin.open(await person(LAPTOP), node.staff, "ann");
+  const warning = ann.change().getByText(/web customers get no email/);
+  await ann.create("Services", "Lumo");
+  await warning.waitFor();
+  await ann.page.locator(".admin-sheet").getByText("Asynchronous chat", { exact: true }).click();
+  await ann.field("Mailbox for replies").selectOption("Nordhaus mail");
+  await expect(warning).toHaveCount(0);
+  await ann.apply(2);
+  assert.equal((await (await fetch(`${node.public}/v1/services/lumo`)).json()).reply_by_email, true);
 });

@@ -46,6 +46,7 @@ test("the demo is one shop, in which every order number works", async ({ folder,
     "Orders and refunds",
     "support",
   ]);
+  assert.equal((await (await fetch(`${node.public}/v1/services/sales`)).json()).reply_by_email, true);
 
   const texts = await Promise.all(TEXTS.map((file) => readFile(path.join(ROOT, file), "utf8")));
   const { records } = await sue.call("GET", "records?limit=100");

@@ -42,6 +42,18 @@ async fn customers_find_only_the_public_articles_of_their_service() {
 }
 
 #[tokio::test]
+async fn a_flow_with_a_bot_that_answers_from_articles_offers_the_search() {
+    let node = start(
+        "[service.guided]\nunit = 'demo'\nqueue = 'support'\nflow = 'ask'\n[bot.answers]\nkind = 'knowledge'\n\
+         [[flow.ask]]\nstep = 'bot'\nbot = 'answers'\n[[flow.ask]]\nstep = 'queue'\nqueue = 'support'",
+    )
+    .await;
+    let service = http_request("GET", &format!("{}/v1/services/guided", node.public())).send().await.good();
+    assert_eq!(service["articles"], true);
+    assert_eq!(found(&node, "guided", "q=return+an+item").await, ["returns"]);
+}
+
+#[tokio::test]
 async fn an_address_that_searches_too_often_can_still_start_a_chat() {
     let plan = Plan::new().center(&configuration("")).set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1");
     let node = plan.start().await;

@@ -1,6 +1,7 @@
 //! Messaging channels, event webhooks and push, against the provider simulator and local receivers.
 
 mod attachments;
+mod brands;
 mod channels;
 mod customers;
 mod delivery;

@@ -34,6 +34,7 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
             ("answer_bot", unused_answer_bot(center, service)),
             ("assist_model", unused_assist_model(service)),
             ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
+            ("email_channel", missing_mailbox(center, service)),
             ("ask_rating", unused_survey(center, service)),
             ("identity_key", shared_identity_key(center, service)),
         ];
@@ -94,9 +95,20 @@ fn missing_email(center: &Center, service: &Service) -> Option<String> {
             "replies are emailed without the links to continue, rate or unsubscribe; set `public_url` in \
              [messaging] (or the setting messaging.public_url) to the URL at which customers reach the chat"
         }
+        (false, _) if center.foreign_mailbox(service).is_some() => return None,
         (false, _) => NO_MAIL,
     };
     center.features(service).leave_message.then(|| message.to_owned())
+}
+
+fn missing_mailbox(center: &Center, service: &Service) -> Option<String> {
+    let features = center.features(service);
+    let emails = features.leave_message || features.inbox || service.asynchronous.resume_email;
+    let mailbox = center.foreign_mailbox(service).filter(|_| emails && center.web_mail(service).is_none())?;
+    Some(format!(
+        "its web customers get no email, because the mailbox `{mailbox}` may be another brand's; add an email \
+         channel to this service, or choose that mailbox here"
+    ))
 }
 
 fn unused_survey(center: &Center, service: &Service) -> Option<String> {

@@ -118,7 +118,7 @@ fn check_email_channel(center: &Center, service: &Service) -> Option<String> {
 fn check_resume_email(center: &Center, service: &Service) -> Option<String> {
     let needs = [
         (service.asynchronous.enabled, "async = true"),
-        (center.web_mail(service).is_some(), "the table [mail]"),
+        (center.mail.is_some() || center.web_mail(service).is_some(), "the table [mail]"),
     ];
     let missing: Vec<_> = needs.iter().filter(|(present, _)| !present).map(|(_, what)| *what).collect();
     (service.asynchronous.resume_email && !missing.is_empty())

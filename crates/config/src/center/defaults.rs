@@ -6,6 +6,8 @@
 use toml_edit::{DocumentMut, Item, Value};
 
 use super::level::FLOOR;
+use super::parse::{Source, read};
+use super::reader::Origin;
 use super::sections::Center;
 use super::sections::flow::steps::StepAction;
 use super::sections::reports::Survey;
@@ -18,7 +20,7 @@ const MISSED_MAX: u32 = 3;
 
 impl Center {
     /// A configuration that is not stored has level 0, and behaves as in a new store.
-    const fn has_defaults(&self) -> bool {
+    pub(super) const fn has_defaults(&self) -> bool {
         self.level == 0 || self.level > FLOOR
     }
 
@@ -89,8 +91,8 @@ impl Center {
     }
 }
 
-/// Switches off each choice that a text leaves to its default, as the previous release read it. Protections
-/// are no choice, and are left to their defaults. An invalid text is returned unchanged.
+/// Writes each choice that a text leaves to its default as the previous release read it. Protections are no
+/// choice, and are left to their defaults. An invalid text is returned unchanged.
 #[must_use]
 pub fn pin_defaults(text: &str) -> String {
     let Ok(mut document) = text.parse::<DocumentMut>() else { return text.to_owned() };
@@ -101,11 +103,25 @@ pub fn pin_defaults(text: &str) -> String {
         ("routing", "balance_load", false.into()),
         ("routing", "missed_max", 0.into()),
     ] {
-        match document.entry(table).or_insert_with(toml_edit::table) {
-            Item::Table(table) => _ = table.entry(key).or_insert(off.decorated(" ", PINNED).into()),
-            Item::Value(Value::InlineTable(table)) => _ = table.entry(key).or_insert(off),
-            Item::None | Item::Value(_) | Item::ArrayOfTables(_) => {}
+        pin(document.entry(table).or_insert_with(toml_edit::table), key, off);
+    }
+    if let Ok(parsed) = read(&[Source { name: "configuration", text }], Origin::Stored) {
+        for (name, service) in &parsed.center.services {
+            if let Some(mailbox) = parsed.center.mailbox_to_pin(service)
+                && let Some(table) =
+                    document.get_mut("service").and_then(|all| all.as_table_like_mut()?.get_mut(name))
+            {
+                pin(table, "email_channel", mailbox.into());
+            }
         }
     }
     document.to_string()
+}
+
+fn pin(table: &mut Item, key: &str, value: Value) {
+    match table {
+        Item::Table(table) => _ = table.entry(key).or_insert(value.decorated(" ", PINNED).into()),
+        Item::Value(Value::InlineTable(table)) => _ = table.entry(key).or_insert(value),
+        Item::None | Item::Value(_) | Item::ArrayOfTables(_) => {}
+    }
 }

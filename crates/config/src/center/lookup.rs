@@ -9,9 +9,9 @@ use holdfast_text::normalize::fold;
 
 use super::sections::Center;
 use super::sections::contacts::Contacts;
-use super::sections::flow::steps::Flow;
+use super::sections::flow::steps::{Flow, StepAction};
 use super::sections::flow::{answers, survey};
-use super::sections::integrations::{Bot, Mail, Subscription};
+use super::sections::integrations::{Bot, BotProtocol, Subscription};
 use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::routing::hours::Hours;
@@ -109,41 +109,6 @@ impl Center {
         self.configured_channels().any(|(_, channel)| channel.mailbox().is_some())
     }
 
-    /// What sends the emails to a service's web customers: `[mail]`, or else the mailbox that receives their
-    /// replies. The service's own mailbox comes first if `[mail]` has another address, such as another brand's.
-    #[must_use]
-    pub fn web_mail(&self, service: &Service) -> Option<&Mail> {
-        let channel = self.web_mailbox(service).and_then(|name| self.channels.get(name));
-        let Some((channel, mailbox)) = channel.and_then(|it| Some((it, it.mailbox()?))) else {
-            return self.mail.as_ref();
-        };
-        let is_own = self.services.get(&channel.service).is_some_and(|own| std::ptr::eq(own, service));
-        let mail = self.mail.as_ref().filter(|_| !is_own || self.is_mail_sender(mailbox.address()));
-        Some(mail.unwrap_or(&mailbox.mail))
-    }
-
-    fn is_mail_sender(&self, address: &str) -> bool {
-        let sender = self.mail.as_ref().map(|mail| holdfast_text::email::unwrapped(&mail.from));
-        sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address))
-    }
-
-    /// The channel that receives their replies: the one that the service names, its own, the one with the
-    /// address of `[mail]`, or else one of the unit.
-    #[must_use]
-    pub fn web_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
-        let ranked = self.configured_channels().filter_map(|(name, channel)| {
-            let (address, own) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
-            let reasons = [
-                service.asynchronous.email_channel.as_ref() == Some(name),
-                std::ptr::eq(own, service),
-                self.is_mail_sender(address),
-                own.unit == service.unit,
-            ];
-            reasons.contains(&true).then_some((std::cmp::Reverse(reasons), name.as_str()))
-        });
-        ranked.min().map(|(_, name)| name)
-    }
-
     /// A configured or built-in flow, with its name.
     #[must_use]
     pub fn flow(&self, name: &str) -> Option<(&str, &Flow)> {
@@ -174,6 +139,17 @@ impl Center {
             None if service.answer_bot && name == answers::BOT => Some(answers::bot()),
             configured => configured,
         }
+    }
+
+    /// Whether a bot answers a service's customers from its public articles, which they may then also search.
+    #[must_use]
+    pub fn answers_from_articles(&self, service: &Service) -> bool {
+        let mut steps = self.flow_of(service).into_iter().flat_map(|(_, flow)| &flow.steps);
+        let reads_articles = |name: &str| {
+            self.bots.get(name).is_some_and(|bot| matches!(bot.protocol, BotProtocol::Knowledge(_)))
+        };
+        service.answer_bot
+            || steps.any(|step| matches!(&step.verb, StepAction::Bot(name) if reads_articles(name)))
     }
 
     /// A service's opening hours.

@@ -15,6 +15,7 @@
 //! | `grants` | The access that a configuration grants |
 
 mod advice;
+mod brands;
 mod catalog;
 mod consistency;
 mod defaults;

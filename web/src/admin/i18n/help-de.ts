@@ -104,7 +104,7 @@ export default {
   "service.reopen_within":
     "Wie lange nach dem Ende ein Kunde den Verlauf in einem neuen Gespräch fortsetzen darf. 0 schaltet es ab.",
   "service.email_channel":
-    "Der E-Mail-Kanal, der Antworten auf die E-Mails dieses Service empfängt. Eine solche Antwort setzt den Web-Chat fort.",
+    "Der E-Mail-Kanal, der Antworten auf die E-Mails dieses Service empfängt. Standard: das eigene Postfach oder eines derselben Marke.",
   "service.resume_email":
     "Sendet ungelesene Nachrichten mit einem Link an Webkunden, die gegangen sind. Erfordert `async`, E-Mail und eine öffentliche URL.",
   ...serviceTables,

@@ -19,6 +19,8 @@ export default {
     "Antworten per E-Mail enthalten keine Links zum Fortsetzen, Bewerten oder Abbestellen; tragen Sie unter `messaging.public_url` ein, wo Kunden den Chat erreichen",
   "customers are not asked for an email address, and see the reply only in the chat; to email it, add [mail]":
     "Kunden werden nicht nach ihrer E-Mail-Adresse gefragt und sehen die Antwort nur im Chat; richten Sie für E-Mails einen [mail] ein",
+  "its web customers get no email, because the mailbox `{}` may be another brand's; add an email channel to this service, or choose that mailbox here":
+    "Web-Kunden erhalten keine E-Mail, weil das Postfach `{}` einer anderen Marke gehören kann; fügen Sie dem Service einen E-Mail-Kanal hinzu, oder wählen Sie hier dieses Postfach",
   "has no effect, because the flow asks its own questions after the chat, or `survey` has another `key` or other `scores`":
     "wirkt nicht, weil der Ablauf nach dem Chat eigene Fragen stellt oder `survey` eigene Werte hat",
   "reports ignore the answers to step `{}`; list its choices in `survey.scores`, worst first":

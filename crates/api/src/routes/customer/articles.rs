@@ -61,7 +61,7 @@ impl From<&Hit> for ArticleShown {
 
 /// Search a service's public articles
 ///
-/// Returns up to five by keywords, and none unless the service has `answer_bot`. If there are articles in
+/// Returns up to five by keywords, and none unless a bot of the service uses them. If there are articles in
 /// `language`, those in other languages are omitted.
 #[utoipa::path(get, path = "/v1/services/{service}/articles", tag = "services", security(()),
     params(("q" = String, Query, description = "Up to 200 characters"), ("language" = Option<String>, Query)),
@@ -80,7 +80,7 @@ async fn search_articles(
     if text.chars().count() > QUERY_CHARS {
         return Err(Problem::too_large("q", QUERY_CHARS as u64));
     }
-    if !service.answer_bot {
+    if !center.answers_from_articles(service) {
         return Ok(Json(ArticlesShown::default()).into_response());
     }
     state.creations.count_lookup(address)?;

@@ -155,7 +155,7 @@ async fn show(
         reply_by_email: leave_message && center.can_email(name),
         resume_by_identity: center.resumes_by_identity(service),
         typing_preview: service.typing_preview,
-        articles: service.answer_bot,
+        articles: center.answers_from_articles(service),
         vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())

@@ -250,7 +250,7 @@ impl Session {
         let within = self.step_deadline(rules)?.0.since(now);
         let part = |key: &str| own.request.get(key).cloned().unwrap_or_default();
         if own.request.contains_key(MAIL) {
-            let by = rules.center.mail.clone()?;
+            let by = rules.center.flow_mail(rules.service)?.clone();
             let to = part(MAIL);
             let subject = part("subject");
             let text = part("text");

@@ -128,7 +128,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         ask_rating: center.features(service).ask_rating,
         track_page: service.track_page,
         typing_preview: service.typing_preview,
-        answer_bot: service.answer_bot,
+        answer_bot: center.answers_from_articles(service),
         resume_by_identity: center.resumes_by_identity(service),
     });
     let push = center.push.is_some().then(|| center.public_push(vapid_key));

@@ -38,7 +38,7 @@ pub struct Asynchronous {
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
     /// The mailbox for replies to this service's emails, which also sends them without `[mail]`. By default
-    /// its own, one with that table's address, or the unit's.
+    /// its own, or one of the same brand.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }
