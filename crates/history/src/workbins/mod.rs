@@ -25,7 +25,7 @@ use holdfast_store::rows::{Mutation, ReadError, Rows};
 use parking_lot::Mutex;
 
 pub use self::hints::Hint;
-pub use self::open_rows::{OpenRow, OpenRows, Placement};
+pub use self::open_rows::{Checked, OpenRow, OpenRows, Placement};
 use crate::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use crate::recent_reads::RecentReads;
 

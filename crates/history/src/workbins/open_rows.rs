@@ -18,7 +18,7 @@ const ROWS_MAX: usize = 200_000;
 /// Who has an open conversation. Rows with the same value share it.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Placement {
-    /// `None` while a bot has the conversation.
+    /// `None` while a bot has the conversation, or if it was never queued.
     pub queue: Option<String>,
     pub assignee: Option<AgentId>,
     pub priority: i32,
@@ -29,6 +29,14 @@ pub struct Placement {
 pub struct OpenRow {
     pub key: Key,
     pub placement: Arc<Placement>,
+}
+
+/// What only the head of an inbox conversation tells.
+pub struct Checked {
+    pub session: SessionId,
+    pub service: String,
+    /// Whether it waits for staff.
+    pub is_waiting: bool,
 }
 
 /// The rows of a unit's open list, as they are stored.
@@ -63,12 +71,17 @@ impl ListReader {
         Ok(OpenRows(self.by_day(&list, Wanted::first(self.start(&list), ROWS_MAX)).await?.rows))
     }
 
-    /// The conversations of these rows that wait for staff. It reads their heads, and deletes outdated rows.
+    /// The conversations of these rows that no bot has. It reads their heads, and deletes outdated rows.
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn waiting_among(&self, unit: &str, keys: Vec<Key>) -> Result<Vec<SessionId>, ReadError> {
+    pub async fn check_open(&self, unit: &str, keys: Vec<Key>) -> Result<Vec<Checked>, ReadError> {
         let found = self.verify(&List::Unit(UnitList::Open, unit.to_owned()), keys).await?;
-        Ok(found.into_iter().filter_map(|(key, head)| head?.inbox?.wait.map(|_| key.session)).collect())
+        let checked = found.into_iter().filter_map(|(key, head)| {
+            let head = head.filter(|head| !head.is_with_bot())?;
+            let is_waiting = head.inbox.as_ref()?.wait.is_some();
+            Some(Checked { session: key.session, service: head.service.clone(), is_waiting })
+        });
+        Ok(checked.collect())
     }
 }

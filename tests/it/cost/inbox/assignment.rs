@@ -57,21 +57,25 @@ impl Team {
         let mut sessions = Vec::new();
         for customer in customers {
             let message = InboundMessage { text: "Where is my parcel?".into(), ..InboundMessage::default() };
-            let event = InboundEvent {
-                addresses: vec![format!("customer{customer}")],
-                provider_id: format!("message{customer}"),
-                sent_at: None,
-                nick: None,
-                facts: BTreeMap::new(),
-                data: BTreeMap::new(),
-                kind: InboundKind::Message(message),
-            };
-            let stored = self.cluster.nodes[2].router.receive("partner", event).await;
-            let Ok(Acknowledged::Stored(Some(session))) = stored else { panic!("{stored:?}") };
-            sessions.push(session.to_string());
+            sessions.push(self.deliver(customer, format!("message{customer}"), message).await);
             self.cluster.pass(1).await;
         }
         sessions
+    }
+
+    async fn deliver(&self, customer: usize, provider_id: String, message: InboundMessage) -> String {
+        let event = InboundEvent {
+            addresses: vec![format!("customer{customer}")],
+            provider_id,
+            sent_at: None,
+            nick: None,
+            facts: BTreeMap::new(),
+            data: BTreeMap::new(),
+            kind: InboundKind::Message(message),
+        };
+        let stored = self.cluster.nodes[2].router.receive("partner", event).await;
+        let Ok(Acknowledged::Stored(Some(session))) = stored else { panic!("{stored:?}") };
+        session.to_string()
     }
 
     /// The assignee of each open conversation that has one.
@@ -185,6 +189,59 @@ async fn what_waits_for_a_signed_out_agent_goes_to_a_free_colleague_after_five_m
     team.post(&token, "sign-out", json!({})).await;
     team.work(400).await;
     assert_eq!(team.loads().await, "a0:1 a2:2", "without a free colleague");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_conversation_that_was_never_queued_is_released_to_its_services_team() {
+    let mut team = Team::start(3, |center| center).await;
+    let token = team.cluster.token_of("a0").await;
+    let start = json!({"channel": "partner", "to": "customer0", "text": "It has shipped."});
+    let session = text(&team.post(&token, "sessions", start).await["session"]);
+    team.post(&token, "sign-out", json!({})).await;
+    assert_eq!(team.receive(0..1).await, [session.as_str()]);
+    team.arrive(&["a1", "a2"]).await;
+    team.work(340).await;
+    assert_eq!(team.loads().await, "a2:1");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_work_of_a_team_without_members_goes_to_the_other_teams() {
+    let mut team = Team::start(2, |center| {
+        let center = center.replace("[queue.sales]", "[queue.sales]\nassign_up_to = 5");
+        center.replace("queue = \"support\"\nasync", "queue = 'nobody'\nasync")
+            + "[queue.nobody]\nunit = 'demo'\nassign_up_to = 5\n"
+    })
+    .await;
+    team.receive(0..2).await;
+    team.arrive(&["a0", "a1"]).await;
+    team.work(20).await;
+    assert_eq!(team.loads().await, "a0:1 a1:1");
+}
+
+#[tokio::test(start_paused = true)]
+async fn unassigned_work_that_was_snoozed_goes_to_the_team_when_it_wakes() {
+    let mut team = Team::start(3, |center| center).await;
+    let sessions = team.receive(0..1).await;
+    let token = team.cluster.token_of("a0").await;
+    team.post(&token, &format!("sessions/{}/park", sessions[0]), json!({})).await;
+    team.arrive(&["a2"]).await;
+    let message = InboundMessage { text: "Any news?".into(), ..InboundMessage::default() };
+    team.deliver(0, "again".to_owned(), message).await;
+    team.work(20).await;
+    assert_eq!(team.loads().await, "a2:1");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unknown_language_goes_to_a_language_team_while_nobody_of_its_own_is_available() {
+    let mut team = Team::start(2, |center| {
+        center.replace("[queue.sales]", "[queue.sales]\nassign_up_to = 5")
+            + "[rule.french]\nwhen = 'message'\nlanguages = ['fr']\nqueue = 'sales'\n"
+    })
+    .await;
+    team.receive(0..1).await;
+    team.arrive(&["a1"]).await;
+    team.work(20).await;
+    assert_eq!(team.loads().await, "a1:1");
 }
 
 #[tokio::test(start_paused = true)]

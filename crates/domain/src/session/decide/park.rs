@@ -103,14 +103,19 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    /// The agent of the requested workbin. The default is the agent who has the conversation, else the caller.
+    /// The agent of the requested workbin. The default is the agent who has the conversation, else the caller,
+    /// unless the conversation's queue will assign it when it wakes.
     fn assignee_while_snoozed(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<AgentId>, Rejection> {
         match &park.workbin {
             Some(WorkbinId::Agent(agent)) => self.require_team_member(agent).map(|()| Some(agent.clone())),
             Some(WorkbinId::Group(_)) => Ok(None),
             None => {
                 let live = self.state.assigned().map(|(agent, _)| agent);
-                let others = [live, self.state.paused().and_then(Parking::agent), caller.agent];
+                let queue = self.state.place().and_then(|name| self.rules.center.queues.get(name));
+                let is_assigned_later =
+                    self.state.inbox().is_some() && queue.is_some_and(|it| it.assign_up_to > 0);
+                let own = caller.agent.filter(|_| !is_assigned_later);
+                let others = [live, self.state.paused().and_then(Parking::agent), own];
                 let other = others.into_iter().flatten().find(|it| self.require_team_member(it).is_ok());
                 Ok(self.state.inbox_assignee().or(other).cloned())
             }

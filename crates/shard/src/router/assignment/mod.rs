@@ -95,8 +95,9 @@ impl AssignmentJob {
                 work.update(rows.latest(), now);
                 work.take_unchecked(&name, shift, center, now)
             });
-            let waiting = reader.waiting_among(&unit, unchecked.await).await?;
-            memory.lock().units.entry(unit).or_default().set_waiting(&waiting);
+            let keys = unchecked.await;
+            let checked = reader.check_open(&unit, keys.clone()).await?;
+            memory.lock().units.entry(unit).or_default().set_checked(&keys, checked);
         }
         let assignments = self.compute(memory, |it, center, now| it.shift.plan(&it.units, center, now)).await;
         let requests: Vec<_> = assignments.iter().map(|assignment| self.assign(assignment)).collect();

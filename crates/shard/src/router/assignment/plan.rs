@@ -53,6 +53,21 @@ fn with_overflow<'a>(name: &'a str, queue: &'a Queue) -> impl Iterator<Item = &'
     std::iter::once(name).chain(queue.overflow.iter().map(|overflow| overflow.queue.as_str()))
 }
 
+/// The queues that keep the customers whom no language rule of their service matches.
+fn unknown_language_queues(center: &Center) -> BTreeSet<&String> {
+    let mut queues = BTreeSet::new();
+    for (name, service) in &center.services {
+        let targets: Vec<&String> = (center.rules.all().iter())
+            .filter(|(_, rule)| !rule.disabled && !rule.languages.is_empty() && rule.covers(name))
+            .filter_map(|(_, rule)| rule.queue.as_ref())
+            .collect();
+        if !targets.is_empty() && !targets.contains(&&service.queue) {
+            queues.insert(&service.queue);
+        }
+    }
+    queues
+}
+
 impl Shift {
     pub(super) fn new(started: Time) -> Self {
         Self { started, overview: Overview::default(), attendance: BTreeMap::new(), teams: BTreeMap::new() }
@@ -65,6 +80,30 @@ impl Shift {
         }
         self.teams = overview.available_by_queue(center, now);
         self.overview = overview;
+        self.staff_empty_queues(center);
+    }
+
+    /// The unit's other assigning queues serve one without an overflow if it has no members, or if it takes the
+    /// unknown languages and nobody in it is Available.
+    fn staff_empty_queues(&mut self, center: &Center) {
+        let assigning = || center.queues.iter().filter(|(_, queue)| queue.assign_up_to > 0);
+        let mut empty: BTreeMap<_, _> = assigning()
+            .filter(|(name, queue)| queue.overflow.is_empty() && !self.teams.contains_key(*name))
+            .collect();
+        let of_unknown = unknown_language_queues(center);
+        for name in center.agents.values().flat_map(|agent| agent.serves().iter()) {
+            if !of_unknown.contains(name) {
+                empty.remove(name);
+            }
+        }
+        for (name, Queue { unit, .. }) in empty {
+            let others = assigning().filter(|(_, other)| other.unit == *unit);
+            let agents: BTreeSet<_> =
+                others.filter_map(|(other, _)| self.teams.get(other)).flatten().cloned().collect();
+            if !agents.is_empty() {
+                self.teams.insert(name.clone(), agents.into_iter().collect());
+            }
+        }
     }
 
     /// The units in which a queue assigns and has an Available agent.

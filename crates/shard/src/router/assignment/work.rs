@@ -3,7 +3,7 @@
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_history::list_rows::Key;
-use holdfast_history::workbins::OpenRow;
+use holdfast_history::workbins::{Checked, OpenRow};
 
 use super::plan::Shift;
 
@@ -27,6 +27,8 @@ pub(super) struct Item {
     checked: Time,
     /// Whether it waits for staff; `None` until its head is read.
     is_waiting: Option<bool>,
+    /// Known once its head is read, unless a bot has it.
+    service: Option<String>,
 }
 
 /// An assignment that the list does not show yet.
@@ -42,14 +44,26 @@ impl Item {
         self.attempt.as_ref().and_then(|it| it.agent.as_ref()).or(self.row.placement.assignee.as_ref())
     }
 
-    /// Its queue, if that assigns.
-    fn assigning_queue(&self, unit: &str, center: &Center) -> Option<&str> {
-        let name = self.row.placement.queue.as_deref()?;
+    /// Its queue, unless the unit no longer has that.
+    fn own_queue(&self, unit: &str, center: &Center) -> Option<&str> {
+        center.team_queue(unit, self.row.placement.queue.as_deref(), None)
+    }
+
+    /// Its queue or else its service's, if that assigns.
+    fn assigning_queue<'a>(&'a self, unit: &str, center: &'a Center) -> Option<&'a str> {
+        let of_service = || Some(center.services.get(self.service.as_ref()?)?.queue.as_str());
+        let name = self.own_queue(unit, center).or_else(of_service)?;
         center.queues.get(name).filter(|queue| queue.assign_up_to > 0 && queue.unit == unit).map(|_| name)
     }
 
     /// Its queue, if the job should assign it.
-    pub(super) fn candidate_in(&self, unit: &str, shift: &Shift, center: &Center, now: Time) -> Option<&str> {
+    pub(super) fn candidate_in<'a>(
+        &'a self,
+        unit: &str,
+        shift: &Shift,
+        center: &'a Center,
+        now: Time,
+    ) -> Option<&'a str> {
         let is_released =
             |agent| self.is_waiting == Some(true) && shift.has_departed(agent, unit, center, now);
         let is_free = self.attempt.is_none() && self.row.placement.assignee.as_ref().is_none_or(is_released);
@@ -86,14 +100,14 @@ impl UnitWork {
                             placement.assignee.is_none() && it.row.placement.queue == placement.queue
                         })
                         .and_then(|it| it.holder().or(it.returned_by.as_ref()).cloned());
-                    Item { row, returned_by, attempt: None, checked: now, is_waiting: None }
+                    Item { row, returned_by, attempt: None, checked: now, is_waiting: None, service: None }
                 }
             };
             self.0.push(item);
         }
     }
 
-    /// The rows whose heads must be read now, longest overdue first. [`Self::set_waiting`] must follow.
+    /// The rows whose heads must be read now, longest overdue first. [`Self::set_checked`] must follow.
     pub(super) fn take_unchecked(
         &mut self,
         unit: &str,
@@ -106,8 +120,13 @@ impl UnitWork {
             if item.attempt.as_ref().is_some_and(|it| it.agent.is_none() && it.at >= item.checked) {
                 return Some(Time(0));
             }
-            let assignee = item.row.placement.assignee.as_ref()?;
-            if shift.has_departed(assignee, unit, center, now) {
+            let assignee = item.row.placement.assignee.as_ref();
+            let is_free = assignee.is_none_or(|agent| shift.has_departed(agent, unit, center, now));
+            if is_free && item.is_waiting.is_none() && item.own_queue(unit, center).is_none() {
+                return Some(Time(0));
+            }
+            assignee?;
+            if is_free {
                 item.assigning_queue(unit, center)?;
                 return Some(item.is_waiting.map_or(Time(0), |_| item.checked.plus(CHECK_DEPARTED_AFTER)));
             }
@@ -119,14 +138,19 @@ impl UnitWork {
         due.sort_unstable();
         let check = |(_, index): (Time, usize)| {
             let item = &mut self.0[index];
-            (item.checked, item.is_waiting) = (now, Some(false));
+            item.checked = now;
             item.row.key
         };
         due.into_iter().take(CHECKS_MAX).map(check).collect()
     }
 
-    pub(super) fn set_waiting(&mut self, sessions: &[SessionId]) {
-        sessions.iter().for_each(|session| self.change(*session, |item| item.is_waiting = Some(true)));
+    pub(super) fn set_checked(&mut self, keys: &[Key], checked: Vec<Checked>) {
+        for key in keys {
+            self.change(key.session, |item| item.is_waiting = Some(false));
+        }
+        for Checked { session, service, is_waiting } in checked {
+            self.change(session, |item| (item.is_waiting, item.service) = (Some(is_waiting), Some(service)));
+        }
     }
 
     pub(super) fn record_attempt(&mut self, session: SessionId, agent: Option<AgentId>, at: Time) {
