@@ -22,6 +22,8 @@ service_defaults = { ask_rating = false }
 unit.shop = { title = "Shop" }
 queue.care = { unit = "shop", title = "Customer care" }
 service.care = { unit = "shop", queue = "care", async = true, inbox = true, timers = { absent_after = "1s", leave_after = "2s" } }
+service.live = { unit = "shop", queue = "care", inbox = false, leave_message = false }
+service.lumo = { unit = "shop", queue = "care", async = true, inbox = true, timers = { absent_after = "1s", leave_after = "2s" } }
 tag.vip = { title = "VIP", priority = 20 }
 tag.outage = {}
 tag.refund = {}
@@ -250,6 +252,23 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     const hasReply = async (caller) => (await caller.texts()).includes("The shop works again.");
     assert.deepEqual([await hasReply(omar), await hasReply(pia)], [true, false]);
   });
+});
+
+test("a bulk reply names its services, and the queued live chat that it skips", async ({ startNode, person }) => {
+  const { node, api } = await outage(startNode, customersOf("Alice"));
+  await Object.assign(new Caller(), { node }).ask("POST", "", { service: "lumo", nick: "Pia", text: LANGUAGES[0].question });
+  await expect.poll(async () => (await api.call("GET", "inbox?view=open")).entries).toHaveLength(2);
+  await Object.assign(new Caller(), { node }).ask("POST", "", { service: "live", nick: "Omar", text: "Is it down?" });
+  const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
+  await sue.view("My teams");
+  await sue.button("Select the group In the queue").click();
+  await sue.button("Select all").click();
+  await expect(sue.page.locator(".list-tools")).toContainText("3 selected");
+  await sue.button("Reply", sue.page.locator(".list-tools")).click();
+  await expect(sue.dialog()).toContainText("several services: Care, Lumo.");
+  await sue.dialog().getByLabel("English: 2 customers").fill("We are on it.");
+  await sue.button("Send 2 replies").click();
+  await expect(sue.page.locator(".bulk-results").getByRole("listitem")).toHaveText([/^Omar: Skipped/, /Replied/, /Replied/]);
 });
 
 test("a supervisor creates a priority tag on a contact", async ({ startNode, person }) => {

@@ -19,8 +19,8 @@ import { addTag, assign, close, markSpam, onCurrent, take, undo } from "./action
 import type { Action, Bulk } from "./bulk.ts";
 import { isFiltered } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
-import { isRunnable, ReplyDialog, type RunDialogProps, SnoozeDialog } from "./RunDialogs.tsx";
-import { continueRun, forgetRun, type Plan, startRun } from "./runs.ts";
+import { ReplyDialog, type RunDialogProps, SnoozeDialog } from "./RunDialogs.tsx";
+import { continueRun, forgetRun, isRunnable, type Plan, startRun } from "./runs.ts";
 
 import "./inbox.css";
 

@@ -6,7 +6,7 @@ import type { InboxEntry, StandardResponse } from "../../api/index.ts";
 import { Text } from "../../conversation/index.ts";
 import { dayAndTime, isolate, languageName } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
-import { serviceOf } from "../../staff/choices.ts";
+import { serviceOf, serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { callStaff } from "../../staff/index.ts";
 import { tMacro } from "../../staff/macros/i18n.ts";
@@ -21,7 +21,7 @@ import { FileName } from "../responses/Attached.tsx";
 import { withChoices } from "../responses/choices.ts";
 import { failureText } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
-import { languageOf, type Plan, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
+import { isRunnable, languageOf, type Plan, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
 
 import "../parking/parking.css";
 
@@ -32,17 +32,16 @@ export interface RunDialogProps {
   onClose: () => void;
 }
 
-export const isRunnable = ({ inbox, status }: InboxEntry): boolean => !!inbox && (status === "open" || status === "parked");
-
-/** The conversations that a run takes, and a note about the others. */
-function split(selected: readonly InboxEntry[]): [InboxEntry[], string] {
+/** The conversations that a run takes, a note about the others, and those that its results name as skipped. */
+function split(selected: readonly InboxEntry[]): [InboxEntry[], string, InboxEntry[]] {
   const runnable = selected.filter(isRunnable);
   const [others, excess] = [selected.length - runnable.length, runnable.length - RUN_ENTRIES_MAX];
   const notes = [
     others > 0 && t("run.others", { count: others }),
     excess > 0 && t("run.excess", { max: RUN_ENTRIES_MAX, count: excess }),
   ];
-  return [runnable.slice(0, RUN_ENTRIES_MAX), notes.filter(Boolean).join(" ")];
+  const skipped = selected.filter((entry) => !isRunnable(entry));
+  return [runnable.slice(0, RUN_ENTRIES_MAX), notes.filter(Boolean).join(" "), skipped.slice(0, RUN_ENTRIES_MAX)];
 }
 
 /** The customers of one language. The preview shows what `first` gets. */
@@ -67,8 +66,9 @@ const titleOf = ({ language, count }: Audience): string =>
   t("reply.audience", { language: language ? languageName(language) : t("reply.unknown"), count });
 
 export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDialogProps) {
-  const [entries, note] = split(selected);
+  const [entries, note, skipped] = split(selected);
   const audiences = audiencesOf(entries);
+  const services = [...new Set(entries.map(({ service }) => serviceTitle(service)))].sort();
   /** The response's name, or empty for typed text. */
   const chosen = useSignal("");
   const { value: name } = chosen;
@@ -91,7 +91,7 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
       error={
         typeof preview === "string" ? preview : impossible ? tMacro("macro.impossible", { step: stepLabel(impossible) }) : ""
       }
-      onSubmit={() => onStart(entries, name ? { response: name } : { texts })}
+      onSubmit={() => onStart([...entries, ...skipped], name ? { response: name } : { texts })}
       onClose={onClose}
     >
       <div class="bulk-reply">
@@ -119,6 +119,7 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
           {steps.length > 0 && <p>{`${tMacro("macro.also")} ${steps.map(stepLabel).join(" · ")}`}</p>}
         </div>
       </div>
+      {services.length > 1 && <p>{t("reply.services", { services: services.join(", ") })}</p>}
       {note && <p class="soft">{note}</p>}
     </FormDialog>
   );
@@ -187,7 +188,7 @@ function Preview({ audience, response, isOnly }: PreviewProps) {
 }
 
 export function SnoozeDialog({ entries: selected, onStart, onClose }: RunDialogProps) {
-  const [entries, note] = split(selected);
+  const [entries, note, skipped] = split(selected);
   const opened = useMemo(() => clock.now(), []);
   const presets = duePresets(opened);
   const due = useSignal(localInputValue(presets[0] ?? opened));
@@ -195,7 +196,7 @@ export function SnoozeDialog({ entries: selected, onStart, onClose }: RunDialogP
     <FormDialog
       title={t("snooze.title", { count: entries.length })}
       action={tDesk("park.go")}
-      onSubmit={() => onStart(entries, { due: new Date(due.value).toISOString() })}
+      onSubmit={() => onStart([...entries, ...skipped], { due: new Date(due.value).toISOString() })}
       onClose={onClose}
     >
       <Field

@@ -45,6 +45,8 @@ const rowKey = (session: string) => `session.${session}.draft.bulk`;
 /** "de" for "de-AT"; empty if it is unknown. */
 export const languageOf = ({ language = "" }: { language?: string }): string => language.toLowerCase().replace(/[-_].*/, "");
 
+export const isRunnable = ({ inbox, status }: InboxEntry): boolean => !!inbox && (status === "open" || status === "parked");
+
 /** The response as this conversation's customer gets it. */
 export async function render({ session }: InboxEntry, name: string): Promise<StandardResponse> {
   const { responses } = await retryStaff("GET /v1/responses", { query: { session, q: name, limit: RESPONSES_SEARCHED } });
@@ -92,6 +94,7 @@ async function reply(entry: InboxEntry, id: string, { name, text, content, file,
 async function perform({ id: run, plan }: Run, entry: InboxEntry, agent: string): Promise<string> {
   const { session, seq: after } = entry;
   const id = `${run}-${session}`;
+  if (!isRunnable(entry)) throw new Skipped(t(["closed", "follow_up"].includes(entry.status) ? "failed.ended" : "failed.live"));
   if ("response" in plan) return reply(entry, id, await render(entry, plan.response));
   if ("texts" in plan) return reply(entry, id, { name: "", text: plan.texts[languageOf(entry)] ?? "" });
   await withRetry(() => requireUnchanged(entry, agent));
