@@ -261,8 +261,8 @@ test("a bulk reply names its services, and the queued live chat that it skips", 
   await Object.assign(new Caller(), { node }).ask("POST", "", { service: "live", nick: "Omar", text: "Is it down?" });
   const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
   await sue.view("My teams");
-  await sue.button("Select the group In the queue").click();
-  await sue.button("Select all").click();
+  await sue.button("Select the group Needs reply").click();
+  await sue.page.getByRole("checkbox", { name: "Select Omar" }).check();
   await expect(sue.page.locator(".list-tools")).toContainText("3 selected");
   await sue.button("Reply", sue.page.locator(".list-tools")).click();
   await expect(sue.dialog()).toContainText("several services: Care, Lumo.");
