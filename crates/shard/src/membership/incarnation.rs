@@ -254,6 +254,7 @@ impl RunningIncarnation {
     /// Starts writing an evicted incarnation's fence, with retries until it is stored.
     fn fence(&mut self, generation: u32, incarnation: Incarnation) {
         self.services.recovery.defer();
+        self.services.overload.begin_takeover();
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
         let of = rows::FenceKey { generation, number: incarnation.0 };

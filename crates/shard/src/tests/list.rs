@@ -26,9 +26,14 @@ pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTr
 
 /// Creates and closes these sessions.
 pub(super) async fn pass_through(node: &Node, many: &[SessionId]) {
-    join_all(many.iter().map(async |id| accepted(&node.create(*id).await))).await;
+    // More at once would overload a slow machine.
+    for some in many.chunks(50) {
+        join_all(some.iter().map(async |id| accepted(&node.create(*id).await))).await;
+    }
     let close = async |id| accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
-    join_all(many.iter().map(|id| close(*id))).await;
+    for some in many.chunks(50) {
+        join_all(some.iter().map(|id| close(*id))).await;
+    }
 }
 
 /// Waits up to ten seconds until the list satisfies a condition.

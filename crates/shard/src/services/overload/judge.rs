@@ -5,9 +5,10 @@
 //! and the operations that begin meanwhile, are added.
 //!
 //! Operations that are slow do not prove an overload, because the store may be slow at any load. The node is
-//! overloaded if they complete, take twice as long as when they became slow, and still pile up. It then
-//! compares each request's expected wait, which is the backlog divided by the throughput, with a limit. Every
-//! admitted request raises that wait at once, so the node does not alternate between all and nothing.
+//! overloaded if they complete, take twice as long as when they became slow, and still pile up. It first lets
+//! the queue drain, which shows the wait without one. It then compares each request's expected wait, which is
+//! the backlog divided by the throughput, with a limit. Every admitted request raises that wait at once, so the
+//! node does not alternate between all and nothing.
 
 use std::time::Duration;
 
@@ -31,8 +32,10 @@ const BACKLOG_CROWDED: u32 = 64;
 const BACKLOG_OVERLOADED: u32 = 256;
 /// For how long that backlog may be a burst, which passes by itself.
 const BURST: Duration = Duration::from_secs(2);
-/// A larger backlog starts the rejections at once.
-const BACKLOG_BURST_MAX: u32 = 1_024;
+/// With that backlog, a longer wait starts the rejections at once. It is half the objective for a send.
+const BURST_WAIT_MAX: Duration = Duration::from_millis(250);
+/// For how long a takeover has the room of new conversations.
+const TAKEOVER_ROOM: Duration = Duration::from_secs(1);
 /// How long a state lasts after its last evidence.
 const HOLD: Duration = Duration::from_secs(5);
 /// How much longer than a new conversation a running one may have to wait.
@@ -88,6 +91,8 @@ pub struct Judge {
     crowded_until: Duration,
     overloaded_since: Duration,
     overloaded_until: Duration,
+    draining_until: Duration,
+    takeover_until: Duration,
 }
 
 impl Judge {
@@ -148,6 +153,9 @@ impl Judge {
             _ => self.baseline,
         };
         self.baseline = wait.min(ceiling).max(SLOW);
+        if backlog <= BACKLOG_SMALL || wait <= SLOW {
+            self.draining_until = now;
+        }
         if wait < self.baseline * 2 {
             self.queued_samples = 0;
             return;
@@ -159,9 +167,17 @@ impl Judge {
             return;
         }
         self.crowded_until = now + HOLD;
-        let is_burst = self.piled_for < BURST && backlog <= BACKLOG_BURST_MAX;
+        let is_burst = backlog < BACKLOG_OVERLOADED || (self.piled_for < BURST && wait <= BURST_WAIT_MAX);
         if !is_overloaded && !is_burst && backlog >= self.least_backlog * 3 / 2 {
             (self.overloaded_since, self.overloaded_until) = (now, now + HOLD);
+            self.draining_until = now + HOLD;
+        }
+    }
+
+    /// Records that this node takes over a failed node's shards. Their conversations need many reads in sequence.
+    pub fn begin_takeover(&mut self, now: Duration) {
+        if now < self.overloaded_until {
+            self.takeover_until = now + TAKEOVER_ROOM;
         }
     }
 
@@ -173,6 +189,9 @@ impl Judge {
 
     /// Whether to accept a request. A rejection prolongs the overload.
     pub fn admits(&mut self, demand: Demand, now: Duration) -> bool {
+        if demand == Demand::New && now < self.takeover_until {
+            return false;
+        }
         let mut cpu = self.cpu_queue(now);
         if let Some(backlog) = self.probe_backlog {
             cpu.wait = cpu.wait.max(now.saturating_sub(self.probe_began));
@@ -182,6 +201,7 @@ impl Judge {
             return true;
         }
         let limit = match demand {
+            Demand::New if now < self.draining_until => Duration::ZERO,
             Demand::New => self.baseline * 3 / 2,
             Demand::Running if now < self.overloaded_since + RUNNING_GRACE => return true,
             Demand::Running => self.baseline * 3 / 2 + RUNNING_MARGIN,

@@ -82,6 +82,11 @@ impl Overload {
         })));
     }
 
+    pub(crate) fn begin_takeover(&self) {
+        let now = self.now();
+        self.0.judge.lock().begin_takeover(now);
+    }
+
     pub(crate) fn is_crowded(&self) -> bool {
         let now = self.now();
         self.0.judge.lock().is_crowded(now)

@@ -95,6 +95,36 @@ fn too_many_new_conversations_are_rejected_and_running_ones_stay_fast() {
 }
 
 #[test]
+fn the_wait_at_the_start_of_a_surge_does_not_become_the_goal() {
+    let mut model = Model::calm();
+    let surge = Second { new: 2_700, ..CALM };
+    model.run(1, Second { latency: 250, ..CALM });
+    model.run(5, surge);
+    let steady = model.run(10, surge);
+    assert!(steady.completed > 9_500 && steady.longest_wait < 100, "{steady:?}");
+}
+
+#[test]
+fn a_slow_store_accepts_its_usual_load_again_after_a_surge() {
+    let (mut model, slow) = (Model::calm(), Second { latency: 300, ..CALM });
+    model.run(3, slow);
+    assert!(model.run(15, Second { new: 2_700, ..slow }).completed > 11_000);
+    model.run(3, slow);
+    assert_eq!(model.run(10, slow).rejected(), 0);
+}
+
+#[test]
+fn a_takeover_comes_before_new_conversations_only_under_overload() {
+    for (new, rejected) in [(CALM.new, 0), (2_700, 2_700)] {
+        let (mut model, second) = (Model::calm(), Second { new, ..CALM });
+        model.run(8, second);
+        model.judge.begin_takeover(Duration::from_millis(model.now + 1));
+        let outcome = model.run(1, second);
+        assert_eq!((outcome.rejected_new, outcome.rejected_running), (rejected, 0));
+    }
+}
+
+#[test]
 fn running_conversations_are_rejected_when_they_alone_are_too_much() {
     let mut model = Model::calm();
     let flood = Second { running: 3_000, ..CALM };
@@ -122,7 +152,7 @@ fn a_store_that_is_slow_at_any_load_rejects_and_pauses_nothing() {
 #[test]
 fn a_burst_that_passes_by_itself_rejects_nothing() {
     let mut model = Model::calm();
-    assert_eq!(model.run(1, Second { new: 1_400, ..CALM }).rejected(), 0);
+    assert_eq!(model.run(1, Second { new: 1_000, ..CALM }).rejected(), 0);
     assert_eq!(model.run(5, CALM).rejected(), 0);
 }
 
@@ -160,6 +190,6 @@ fn requests_that_pile_up_before_the_cpu_are_an_overload_although_the_store_is_fa
         }
         judge.end_probe(now);
     }
-    assert_eq!(rejected_at, Some(1_600));
+    assert_eq!(rejected_at, Some(800));
     assert!(judge.admits(Demand::New, now + Duration::from_secs(1)), "an idle node forgets the queue");
 }
