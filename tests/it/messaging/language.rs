@@ -67,9 +67,11 @@ async fn content_language_counts_unless_it_is_a_list_or_the_text_decides() {
         ("guess", "fr-FR", "ok", Some("fr-fr")),
         ("list", "fr, en", "ok", None),
         ("text", "en-US", GERMAN, Some("de")),
+        ("Meine Bestellung ist leider immer noch nicht angekommen", "en-US", "ok", Some("de")),
     ] {
+        let from = name.replace(' ', "");
         let email = format!(
-            "From: {name}@example.org\r\nTo: help@example.com\r\nMessage-ID: <{name}@example.org>\r\n\
+            "From: {from}@example.org\r\nTo: help@example.com\r\nMessage-ID: <{from}@example.org>\r\n\
              Subject: {name}\r\nContent-Language: {header}\r\n\r\n{text}\r\n"
         );
         assert_eq!(http_request("POST", &mailbox).json(&json!(email)).send().await.status, 200);
@@ -79,6 +81,25 @@ async fn content_language_counts_unless_it_is_a_list_or_the_text_decides() {
         })
         .await;
         assert_eq!(entry["language"].as_str(), language, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn the_text_or_the_contact_replaces_the_browsers_language_but_not_a_chosen_one() {
+    let harness = Harness::start(&[Kind::Telegram]).await;
+    for (guess, contact, text, language) in [
+        ("en-US", json!({}), GERMAN, "de"),
+        ("en-US", json!({}), "ok", "en-US"),
+        ("en-US", json!({"language": "fr"}), GERMAN, "fr"),
+        ("it", json!({}), GERMAN, "en-US"),
+    ] {
+        let data = json!({"customer.language": "en-US", "customer.language_guess": guess});
+        let body = json!({"service": SERVICE, "text": text, "contact": contact, "data": data});
+        let session = Customer::create_with(&harness.node, &body).await.session;
+        let page = harness.staff("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+        let events = page["events"].as_array().expect("events");
+        let replaced = events.iter().find_map(|event| event["set"]["customer.language"].as_str());
+        assert_eq!(replaced.unwrap_or("en-US"), language, "{body}");
     }
 }
 

@@ -25,11 +25,13 @@ const customerLanguage = (): string => (language.value.startsWith("en") && wante
 export function newVisit(fields: FormValues, isInvited: boolean): Start {
   const { name, email, phone } = known.value;
   const contact = { ...only({ name, email, phone }), ...fields.contact };
+  const given = { ...customerData(data.value), ...fields.data };
+  // Unless somebody has chosen the language, the server may replace it by the contact's or the detected one.
+  const guess = asked.language || given["customer.language"] ? "" : customerLanguage();
   const own = {
     "customer.language": customerLanguage(),
-    ...only({ "customer.page": sitePage.value }),
-    ...customerData(data.value),
-    ...fields.data,
+    ...only({ "customer.language_guess": guess, "customer.page": sitePage.value }),
+    ...given,
   };
   return {
     ...only({ nick: fields.nick || name, text: fields.text }),

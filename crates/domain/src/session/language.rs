@@ -6,6 +6,8 @@ use crate::session::Session;
 
 /// The userdata with the language that the chat page or an agent chose.
 pub const CHOSEN: &str = "customer.language";
+/// The userdata that equals [`CHOSEN`] while nobody has chosen that, as with the browser's language.
+pub const GUESS: &str = "customer.language_guess";
 /// The contact attribute with the language.
 pub const ATTRIBUTE: &str = "language";
 /// The userdata with the linked contact's language, the thread's, or the detected one.
@@ -18,12 +20,18 @@ type Values = BTreeMap<String, String>;
 /// The language of a conversation with this userdata and these contact attributes; empty if it is unknown.
 #[must_use]
 pub fn of<'a>(data: &'a Values, contact: &'a Values) -> &'a str {
-    known(data, contact).or_else(|| data.get(LOCALE)).map_or("", String::as_str)
+    given(data, CHOSEN)
+        .or_else(|| inferred(data, contact))
+        .or_else(|| data.get(LOCALE))
+        .map_or("", String::as_str)
 }
 
-fn known<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
-    let given = |values: &'a Values, key: &str| values.get(key).filter(|value| !value.is_empty());
-    given(data, CHOSEN).or_else(|| given(contact, ATTRIBUTE)).or_else(|| given(data, FOUND))
+fn inferred<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
+    given(contact, ATTRIBUTE).or_else(|| given(data, FOUND))
+}
+
+fn given<'a>(values: &'a Values, key: &str) -> Option<&'a String> {
+    values.get(key).filter(|value| !value.is_empty())
 }
 
 impl Session {
@@ -33,8 +41,14 @@ impl Session {
         self.init.as_ref().map_or("", |init| of(&self.data, &init.contact))
     }
 
-    /// The same without the guess from the sender's app.
+    /// The same without the guess from the sender's app or browser.
     pub(crate) fn known_language(&self) -> Option<&String> {
-        known(&self.data, &self.init.as_ref()?.contact)
+        let chosen = given(&self.data, CHOSEN).filter(|_| self.guessed_language().is_none());
+        chosen.or_else(|| inferred(&self.data, &self.init.as_ref()?.contact))
+    }
+
+    /// The value of [`CHOSEN`], if it is only a guess.
+    pub(crate) fn guessed_language(&self) -> Option<&String> {
+        given(&self.data, GUESS).filter(|guess| self.data.get(CHOSEN) == Some(*guess))
     }
 }

@@ -17,7 +17,7 @@ import { Language } from "./Language.tsx";
 import { Verification } from "./Person.tsx";
 
 /** The header and the language picker show these. */
-const SHOWN_ELSEWHERE = [SUBJECT, REFERENCE, LANGUAGE, "system.language", "system.locale"];
+const SHOWN_ELSEWHERE = [SUBJECT, REFERENCE, LANGUAGE, "customer.language_guess", "system.language", "system.locale"];
 
 interface ContactProps {
   desk: Desk;

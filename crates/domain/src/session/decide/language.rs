@@ -6,8 +6,9 @@ use holdfast_config::center::templates::{SPEAKS, arguments_of};
 use holdfast_text::{date, language};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::Target;
-use crate::session::language::FOUND;
+use crate::session::email::SUBJECT;
+use crate::session::event::{MessageMeta, Target};
+use crate::session::language::{CHOSEN, FOUND, GUESS};
 use crate::session::{DecisionContext, Draft, Session};
 
 /// The level from which a conversation stores a language that nobody chose.
@@ -29,8 +30,14 @@ impl Session {
             return None;
         }
         let mut written = drafts.iter().filter(|it| self.is_customer_writing(&it.by, &it.what));
-        let code =
-            language::detect(written.find_map(|it| it.what.main_text())?, |code| is_named(code, rules))?;
+        let (message, text) = written.find_map(|it| Some((&it.what, it.what.main_text()?)))?;
+        let detect = |text: &str| language::detect(text, |code| is_named(code, rules));
+        let code = detect(text).or_else(|| {
+            let whole = message.new_text().filter(|_| message.meta().is_some_and(MessageMeta::is_email))?;
+            // Staff may have written the subject of a later email.
+            let subject = self.data.get(SUBJECT).filter(|_| self.tally.messages <= 1);
+            detect(&format!("{}\n{whole}", subject.map_or("", String::as_str)))
+        })?;
         // A language that neither the widget nor the configuration has is more likely a mistake.
         (date::languages().any(|known| known == code) || is_named(code, rules)).then_some(code)
     }
@@ -54,10 +61,12 @@ fn is_named(code: &str, rules: &DecisionContext<'_>) -> bool {
 }
 
 impl DecisionBuilder<'_> {
-    /// Stores a language that was detected, inherited or read from the contact.
+    /// Stores a language that was detected, inherited or read from the contact. It replaces the browser's.
     pub(super) fn store_language(&mut self, found: Option<&str>) {
         if let Some(tag) = found.and_then(language::tag).filter(|_| self.rules.has_level(LANGUAGE_LEVEL)) {
-            self.keep([(FOUND.to_owned(), tag)].into());
+            let is_wrong = self.state.guessed_language().is_some_and(|guess| !language::is_same(guess, &tag));
+            let keys: &[&str] = if is_wrong { &[FOUND, CHOSEN, GUESS] } else { &[FOUND] };
+            self.keep(keys.iter().map(|key| ((*key).to_owned(), tag.clone())).collect());
         }
     }
 

@@ -7,6 +7,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
 use crate::contact::signed;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Party, SessionInit};
+use crate::session::language::ATTRIBUTE;
 use crate::session::reference;
 use crate::session::{Phase, Receipt, Rejection};
 
@@ -59,7 +60,9 @@ impl DecisionBuilder<'_> {
         }
         self.push(by.clone(), Audience::Staff, EventKind::Created(created));
         self.first_parties(&by, customer, text);
-        self.store_language(language.as_deref().filter(|_| self.state.known_language().is_none()));
+        let given = init.contact.get(ATTRIBUTE).filter(|_| self.state.guessed_language().is_some());
+        let inherited = language.as_ref().filter(|_| self.state.known_language().is_none());
+        self.store_language(given.or(inherited).map(String::as_str));
         Ok(())
     }
 
