@@ -20,8 +20,10 @@ const account = (name, nick, role) =>
 const center = (imap, smtp) => `
 service_defaults = { ask_rating = false }
 unit.shop = { title = "Shop" }
-queue.care = { unit = "shop", title = "Customer care" }
+queue.care = { unit = "shop", title = "Customer care", pull = true }
+privacy = { team_reading = true }
 service.care = { unit = "shop", queue = "care", async = true, inbox = true, timers = { absent_after = "1s", leave_after = "2s" } }
+service.chat = { unit = "shop", queue = "care", inbox = true, leave_message = true }
 service.live = { unit = "shop", queue = "care", inbox = false, leave_message = false }
 service.lumo = { unit = "shop", queue = "care", async = true, inbox = true, timers = { absent_after = "1s", leave_after = "2s" } }
 tag.vip = { title = "VIP", priority = 20 }
@@ -117,17 +119,28 @@ test("31 customers get one reply each in their language, in five clicks", async 
       "Ulysse Will Xaver Yves Zara Anke Bruno Clara Dirk Emile Vera",
   );
   customers[1].cc = "office@customer.example";
-  const { node, emails, replies } = await outage(startNode, customers);
+  // They wait in the queue as live chats. Elke writes German in an English browser.
+  const [elke, fabien] = customers.splice(4, 2);
+  const { node, api, emails, replies } = await outage(startNode, customers);
+  const widget = await person();
+  await widget.goto(`${node.public}/chat?service=chat`);
+  await widget.getByLabel("Your question").fill(elke.question);
+  await widget.getByLabel("Your name").fill(elke.name);
+  await widget.getByLabel("Your name").press("Enter");
+  const caller = await Caller.come(node, fabien.name, fabien.question, { service: "chat" });
+  const queue = async () => (await api.call("GET", "inbox?view=waiting")).entries.map(({ session, at }) => [session, at]);
+  await expect.poll(queue).toHaveLength(2);
+  const queued = await queue();
   const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
   const { page } = ann;
   await page.evaluate(() => addEventListener("pointerdown", () => (window.clicks = (window.clicks ?? 0) + 1)));
 
   await ann.view("My teams");
   await expect(page.locator(".entries .line")).toHaveCount(31);
-  await expect(page.locator(".entries .name > b").first()).toHaveText("Vera");
+  await expect(ann.section("Needs reply").locator(".name > b").first()).toHaveText("Vera");
   await expect(page.locator(".entries .chip.priority")).toHaveText("VIP");
   await look(page, "outage-list");
-  await ann.button("Select the group Needs reply").click();
+  await ann.button("Select all who wait").click();
   await ann.button("Reply").click();
   await ann.dialog().getByRole("radio", { name: "Outage" }).click();
   await expect(ann.dialog().getByRole("group", { name: "English: 11 customers" })).toContainText("Sorry, Vera.");
@@ -156,9 +169,14 @@ test("31 customers get one reply each in their language, in five clicks", async 
 
   for (const { name, answer } of customers) assert.deepEqual(await replies(name), [answer(name)]);
   // A node that dies during an SMTP transaction repeats the email, with the same Message-ID.
-  await expect.poll(() => new Set(emails.map(({ messageId }) => messageId)).size, { timeout: 60_000 }).toBe(31);
+  await expect.poll(() => new Set(emails.map(({ messageId }) => messageId)).size, { timeout: 60_000 }).toBe(29);
   const emailTo = ({ address }) => emails.find(({ to }) => to.value[0].address === address);
   for (const customer of customers) assert.ok(emailTo(customer).text.includes(customer.answer(customer.name)), customer.name);
+  await expect(widget.getByRole("log").getByText(elke.answer(elke.name))).toHaveCount(1, { timeout: 60_000 });
+  assert.equal((await caller.texts()).filter((said) => said === fabien.answer(fabien.name)).length, 1);
+  await expect.poll(queue).toEqual(queued);
+  const { entries } = await api.call("GET", "inbox?view=open&limit=50");
+  assert.deepEqual([entries.length, entries.filter(({ agent, inbox }) => agent || inbox.waiting_since)], [29, []]);
   assert.equal(emailTo(customers[1]).cc.text, "office@customer.example");
   assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes("bulk"))), []);
 });
@@ -185,14 +203,9 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
   await test.step("the preview names a missing translation", async () => {
     await ann.button("Select the group Needs reply").click();
     await ann.button("Reply", tools).click();
-    // A text without a language may well be English.
+    // A text without a language is presumably in the page's.
     await ann.dialog().getByRole("radio", { name: "Patience" }).click();
-    await expect(
-      ann
-        .dialog()
-        .getByRole("group", { name: /^English/ })
-        .locator(".chip"),
-    ).toHaveText("Default text");
+    await expect(ann.dialog().getByRole("group").filter({ hasText: "Default text" })).toHaveText([/^German/, /^French/]);
     await ann.dialog().getByRole("radio", { name: "All clear" }).click();
     await expect(ann.dialog().getByRole("group").filter({ hasText: "No translation" })).toHaveText(/^French.*works again/);
   });
@@ -201,6 +214,8 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     await ann.dialog().getByRole("radio", { name: "Write a reply" }).click();
     await ann.dialog().getByLabel("English: 2 customers").fill("We are on it.");
     await ann.dialog().getByLabel("German: 1 customer").fill("Wir kümmern uns.");
+    await expect(ann.button("Send 3 replies")).toBeEnabled();
+    await ann.dialog().getByLabel("French: 1 customer").fill("Nous y travaillons.");
     await look(page, "outage-typed");
     await zoe.call("POST", `sessions/${sessions.Vera}/messages`, { text: "I will call you." });
     const isInterrupted = Promise.withResolvers();
@@ -215,7 +230,7 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
     await expect(page.getByRole("checkbox", { name: "Select Vera" })).toBeChecked();
     await look(page, "outage-failed");
     const sent = await Promise.all(["Alice", "Bernd", "Chloe"].map(replies));
-    assert.deepEqual(sent, [["We are on it."], ["Wir kümmern uns."], ["We are on it."]]);
+    assert.deepEqual(sent, [["We are on it."], ["Wir kümmern uns."], ["Nous y travaillons."]]);
   });
 
   await test.step("a snooze skips what a colleague has taken since", async () => {
@@ -254,7 +269,7 @@ test("typed replies, failures, a snooze and the Assign list", async ({ startNode
   });
 });
 
-test("a bulk reply names its services, and the queued live chat that it skips", async ({ startNode, person }) => {
+test("a bulk reply names its services, and skips a queued chat of a service without the inbox", async ({ startNode, person }) => {
   const { node, api } = await outage(startNode, customersOf("Alice"));
   await Object.assign(new Caller(), { node }).ask("POST", "", { service: "lumo", nick: "Pia", text: LANGUAGES[0].question });
   await expect.poll(async () => (await api.call("GET", "inbox?view=open")).entries).toHaveLength(2);
@@ -282,4 +297,5 @@ test("a supervisor creates a priority tag on a contact", async ({ startNode, per
   await sue.dialog().getByLabel("Priority").fill("30");
   await sue.button("Create", sue.dialog()).click();
   await expect(sue.button("Remove tag Press", sue.side())).toBeVisible();
+  await expect(sue.side()).toContainText("Contact tags rank new conversations.");
 });

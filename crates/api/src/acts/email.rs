@@ -65,6 +65,8 @@ struct WholeEmail {
     after: Option<u64>,
     /// In a reply: reject it if a colleague has replied since `after`.
     unless_answered: Option<bool>,
+    /// In a reply: it assigns nobody, and also reaches a queued web chat, which keeps its position.
+    bulk: Option<bool>,
     /// In a reply: tags to add.
     add_tags: Option<Vec<String>>,
     /// In a reply: tags to remove.
@@ -154,6 +156,7 @@ impl WholeEmail {
             ("remove_tags", Route::Reply, self.remove_tags.is_some()),
             ("queue", Route::Reply, self.queue.is_some()),
             ("agent", Route::Reply, self.agent.is_some()),
+            ("bulk", Route::Reply, self.bulk.is_some()),
             ("after", Route::Reply, self.after.is_some()),
             ("unless_answered", Route::Reply, self.unless_answered.is_some()),
             ("channel", Route::Start, self.channel.is_some()),
@@ -281,6 +284,7 @@ impl EmailRequest {
         if center.level < 7 && (is_chat || has_steps) {
             return Err(Code::LevelTooLow.into());
         }
+        email.is_bulk = self.fields.bulk == Some(true) && center.level >= 7;
         if !is_chat {
             let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
             let (channel, mailbox) = channel

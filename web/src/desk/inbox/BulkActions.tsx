@@ -8,6 +8,7 @@ import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
 import { awayText, useAvailability } from "../../staff/colleagues.tsx";
 import { customerName } from "../../staff/customerName.ts";
+import { callStaff } from "../../staff/index.ts";
 import { Choose, meant } from "../../staff/parts/Choose.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { Button, CheckIcon, CloseIcon, Field, WarningIcon } from "../../ui/index.tsx";
@@ -17,10 +18,10 @@ import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
 import { addTag, assign, close, markSpam, onCurrent, take, undo } from "./actions.ts";
 import type { Action, Bulk } from "./bulk.ts";
-import { isFiltered } from "./entries.ts";
+import { isFiltered, isQueuedChat } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 import { ReplyDialog, type RunDialogProps, SnoozeDialog } from "./RunDialogs.tsx";
-import { continueRun, forgetRun, isRunnable, type Plan, startRun } from "./runs.ts";
+import { canReply, canSnooze, continueRun, forgetRun, type Plan, startRun } from "./runs.ts";
 
 import "./inbox.css";
 
@@ -36,6 +37,12 @@ const SUCCESSES_SHOWN = 100;
 const HOUR_MS = 3_600_000;
 
 type BulkDialog = ComponentType<DialogProps & RunDialogProps>;
+
+/** A row of the board has no language and no `seq`. */
+const withLanguage = async (entry: InboxEntry): Promise<InboxEntry> =>
+  isQueuedChat(entry) && !entry.seq
+    ? callStaff("GET /v1/inbox/{session}", { path: { session: entry.session } }).catch(() => entry)
+    : entry;
 
 /** Appears below the list while rows are selected. */
 export function BulkBar({ desk }: { desk: Desk }) {
@@ -75,6 +82,8 @@ export function BulkBar({ desk }: { desk: Desk }) {
     await startRun(desk, rows, plan);
     desk.lists.refresh();
   };
+  const show = async (Dialog: BulkDialog) =>
+    setOpen({ Dialog, entries: Dialog === ReplyDialog ? await Promise.all(entries.map(withLanguage)) : entries });
   const stop = () => {
     bulk.stop();
     forgetRun(desk);
@@ -90,12 +99,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
             </Button>
             <Button bare small icon={CloseIcon} iconLabel={t("select.none")} onClick={() => bulk.clear()} />
           </div>
-          <BulkActions
-            entries={entries}
-            isBusy={bulk.isRunning || isReading.value}
-            onRun={run}
-            onOpen={(Dialog) => setOpen({ Dialog, entries })}
-          />
+          <BulkActions entries={entries} isBusy={bulk.isRunning || isReading.value} onRun={run} onOpen={show} />
         </div>
       )}
       {open && <open.Dialog entries={open.entries} tab={desk.tab} onRun={run} onStart={start} onClose={() => setOpen(null)} />}
@@ -114,15 +118,15 @@ function BulkActions({
   const canChange = !isBusy && entries.some(({ status }) => status !== "closed" && status !== "follow_up");
   return (
     <div class="row" role="group" aria-label={t("actions")}>
-      {entries.some(isRunnable) && (
-        <>
-          <Button small primary disabled={isBusy} onClick={() => onOpen(ReplyDialog)}>
-            {t("reply")}
-          </Button>
-          <Button small disabled={isBusy} onClick={() => onOpen(SnoozeDialog)}>
-            {tDesk("park.go")}
-          </Button>
-        </>
+      {entries.some(canReply) && (
+        <Button small primary disabled={isBusy} onClick={() => onOpen(ReplyDialog)}>
+          {t("reply")}
+        </Button>
+      )}
+      {entries.some(canSnooze) && (
+        <Button small disabled={isBusy} onClick={() => onOpen(SnoozeDialog)}>
+          {tDesk("park.go")}
+        </Button>
       )}
       <Button small disabled={!canChange} onClick={() => onRun(take)}>
         {t("take")}

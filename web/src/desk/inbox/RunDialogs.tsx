@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import type { InboxEntry, StandardResponse } from "../../api/index.ts";
 import { Text } from "../../conversation/index.ts";
-import { dayAndTime, isolate, languageName } from "../../i18n/index.ts";
+import { dayAndTime, isolate, languageName, language as pageLanguage } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { serviceOf, serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
@@ -21,7 +21,7 @@ import { FileName } from "../responses/Attached.tsx";
 import { withChoices } from "../responses/choices.ts";
 import { failureText } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
-import { isRunnable, languageOf, type Plan, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
+import { canReply, canSnooze, languageOf, type Plan, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
 
 import "../parking/parking.css";
 
@@ -33,7 +33,10 @@ export interface RunDialogProps {
 }
 
 /** The conversations that a run takes, a note about the others, and those that its results name as skipped. */
-function split(selected: readonly InboxEntry[]): [InboxEntry[], string, InboxEntry[]] {
+function split(
+  selected: readonly InboxEntry[],
+  isRunnable: (entry: InboxEntry) => boolean,
+): [InboxEntry[], string, InboxEntry[]] {
   const runnable = selected.filter(isRunnable);
   const [others, excess] = [selected.length - runnable.length, runnable.length - RUN_ENTRIES_MAX];
   const notes = [
@@ -66,7 +69,7 @@ const titleOf = ({ language, count }: Audience): string =>
   t("reply.audience", { language: language ? languageName(language) : t("reply.unknown"), count });
 
 export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDialogProps) {
-  const [entries, note, skipped] = split(selected);
+  const [entries, note, skipped] = split(selected, canReply);
   const audiences = audiencesOf(entries);
   const services = [...new Set(entries.map(({ service }) => serviceTitle(service)))].sort();
   /** The response's name, or empty for typed text. */
@@ -74,7 +77,6 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
   const { value: name } = chosen;
   // What was typed stays until everybody has it, so a failure can be tried again.
   const typed = useSignal(tab.get<Record<string, string>>(TYPED) ?? {});
-  const textOf = (audience?: Audience) => (audience && typed.value[audience.language]?.trim()) || "";
   const preview = useResource(
     async () => (name ? Promise.all(audiences.map(({ first }) => render(first, name))).catch(failureText) : null),
     name,
@@ -82,16 +84,17 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
   const rendered = Array.isArray(preview) ? preview : null;
   const steps = stepsOf(rendered?.[0]?.effects);
   const impossible = steps.find((step) => entries.every(({ service }) => isUnknown(step, serviceOf(service)?.unit ?? "")));
-  const texts = Object.fromEntries(audiences.map((one) => [one.language, textOf(one) || textOf(audiences[0])]));
+  const texts = Object.fromEntries(audiences.map((one) => [one.language, typed.value[one.language]?.trim() ?? ""]));
+  const recipients = entries.filter((entry) => name || texts[languageOf(entry)]);
   return (
     <FormDialog
       title={t("reply.title", { count: entries.length })}
-      action={t("reply.send", { count: entries.length })}
-      disabled={name ? !rendered || !!impossible : !textOf(audiences[0])}
+      action={t("reply.send", { count: recipients.length || entries.length })}
+      disabled={name ? !rendered || !!impossible : recipients.length === 0}
       error={
         typeof preview === "string" ? preview : impossible ? tMacro("macro.impossible", { step: stepLabel(impossible) }) : ""
       }
-      onSubmit={() => onStart([...entries, ...skipped], name ? { response: name } : { texts })}
+      onSubmit={() => onStart([...recipients, ...skipped], name ? { response: name } : { texts })}
       onClose={onClose}
     >
       <div class="bulk-reply">
@@ -107,7 +110,7 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
                 lines={at === 0 ? 4 : 2}
                 dir="auto"
                 autofocus={at === 0}
-                placeholder={at === 0 ? "" : t("reply.same")}
+                placeholder={audiences.length > 1 ? t("reply.empty") : ""}
                 value={typed.value[audience.language] ?? ""}
                 onInput={({ currentTarget }) => {
                   typed.value = { ...typed.value, [audience.language]: currentTarget.value };
@@ -169,7 +172,9 @@ function Preview({ audience, response, isOnly }: PreviewProps) {
   const { text, content, file, language } = response;
   // A text without a language may be in the customer's, and an unknown language may be the text's.
   const isUntranslated = !!audience.language && !!language && languageOf(response) !== audience.language;
-  const isDefault = !isOnly && !(audience.language && language);
+  // The default text is presumably in the staff's language.
+  const isStaffs = audience.language === languageOf({ language: pageLanguage.value });
+  const isDefault = !isOnly && !isStaffs && !(audience.language && language);
   const warning = isUntranslated ? t("reply.untranslated") : isDefault && t("reply.default");
   return (
     <div role="group" aria-label={titleOf(audience)}>
@@ -188,7 +193,7 @@ function Preview({ audience, response, isOnly }: PreviewProps) {
 }
 
 export function SnoozeDialog({ entries: selected, onStart, onClose }: RunDialogProps) {
-  const [entries, note, skipped] = split(selected);
+  const [entries, note, skipped] = split(selected, canSnooze);
   const opened = useMemo(() => clock.now(), []);
   const presets = duePresets(opened);
   const due = useSignal(localInputValue(presets[0] ?? opened));

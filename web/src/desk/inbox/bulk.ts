@@ -87,7 +87,7 @@ export class Bulk {
   }
 
   asSelected(entry: InboxEntry): InboxEntry {
-    return { ...entry, seq: this.seen.get(entry.session) ?? entry.seq };
+    return { ...entry, seq: this.seen.get(entry.session) || entry.seq };
   }
 
   /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */

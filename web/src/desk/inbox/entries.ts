@@ -27,6 +27,10 @@ export const BLANK: InboxEntry = {
 
 export const isLive = ({ status }: InboxEntry): boolean => status === "active" || status === "wrap_up";
 
+/** Whether it is a live chat that a bulk reply reaches in its queue. */
+export const isQueuedChat = ({ status, readable, channel, service }: InboxEntry): boolean =>
+  status === "waiting" && readable && !channel && !!serviceOf(service)?.inbox;
+
 export function isUnread({ mentioned, inbox, agent, unread }: InboxEntry, me: string): boolean {
   return !!(mentioned || (inbox ? inbox.unread && (agent ?? me) === me : unread));
 }

@@ -15,6 +15,7 @@ import { fieldsOf } from "../responses/steps.ts";
 import type { Desk } from "../state/desk.ts";
 import { requireUnchanged } from "./actions.ts";
 import { failureText, Skipped } from "./bulk.ts";
+import { isQueuedChat } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 
 export const RUN_ENTRIES_MAX = 200;
@@ -45,7 +46,8 @@ const rowKey = (session: string) => `session.${session}.draft.bulk`;
 /** "de" for "de-AT"; empty if it is unknown. */
 export const languageOf = ({ language = "" }: { language?: string }): string => language.toLowerCase().replace(/[-_].*/, "");
 
-export const isRunnable = ({ inbox, status }: InboxEntry): boolean => !!inbox && (status === "open" || status === "parked");
+export const canSnooze = ({ inbox, status }: InboxEntry): boolean => !!inbox && (status === "open" || status === "parked");
+export const canReply = (entry: InboxEntry): boolean => canSnooze(entry) || isQueuedChat(entry);
 
 /** The response as this conversation's customer gets it. */
 export async function render({ session }: InboxEntry, name: string): Promise<StandardResponse> {
@@ -71,11 +73,15 @@ async function ccOf({ session }: InboxEntry): Promise<string[]> {
 
 /** One request, of which the server stores all parts or none. */
 async function reply(entry: InboxEntry, id: string, { name, text, content, file, effects }: StandardResponse): Promise<string> {
-  const [steps, isEmail] = [stepsOf(effects), channelOf(entry.channel ?? "")?.kind === "email"];
+  // Any other step would cost a queued chat its position.
+  const steps = stepsOf(effects).filter(({ kind }) => entry.inbox || kind === "add" || kind === "remove");
+  if (!text && !file && steps.length === 0) throw new Skipped(t("failed.live"));
+  const isEmail = channelOf(entry.channel ?? "")?.kind === "email";
   const fields: WholeEmail = {
     text: withChoices(text, content),
     after: entry.seq,
     unless_answered: true,
+    bulk: true,
     ...(file && { response: name }),
     ...(isEmail ? { cc: await ccOf(entry) } : content && { content }),
     ...fieldsOf(steps),
@@ -94,7 +100,8 @@ async function reply(entry: InboxEntry, id: string, { name, text, content, file,
 async function perform({ id: run, plan }: Run, entry: InboxEntry, agent: string): Promise<string> {
   const { session, seq: after } = entry;
   const id = `${run}-${session}`;
-  if (!isRunnable(entry)) throw new Skipped(t(["closed", "follow_up"].includes(entry.status) ? "failed.ended" : "failed.live"));
+  if (!("due" in plan ? canSnooze : canReply)(entry))
+    throw new Skipped(t(["closed", "follow_up"].includes(entry.status) ? "failed.ended" : "failed.live"));
   if ("response" in plan) return reply(entry, id, await render(entry, plan.response));
   if ("texts" in plan) return reply(entry, id, { name: "", text: plan.texts[languageOf(entry)] ?? "" });
   await withRetry(() => requireUnchanged(entry, agent));

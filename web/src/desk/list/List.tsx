@@ -14,7 +14,7 @@ import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { fromBoard, type Group, grouped, isFiltered, matches } from "../inbox/entries.ts";
+import { fromBoard, type Group, grouped, isFiltered, isQueuedChat, matches } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { Listing, PAGE_ENTRIES, type Query } from "../inbox/listing.ts";
 import type { Desk } from "../state/desk.ts";
@@ -142,7 +142,7 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
           class="entries"
           title={t(`group.${group}`)}
           count={rows.length}
-          action={<SelectGroup desk={desk} group={group} rows={rows} />}
+          action={<SelectGroup desk={desk} group={group} groups={new Map(groups)} />}
         >
           {rows.filter(isShown).map((entry) => (
             <EntryRow key={entry.session} desk={desk} entry={entry} />
@@ -166,14 +166,28 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   );
 }
 
-function SelectGroup({ desk, group, rows }: { desk: Desk; group: Group; rows: InboxEntry[] }) {
-  if (rows.length < 2) return null;
-  const sessions = rows.map(({ session }) => session);
+function SelectGroup({ desk, group, groups }: { desk: Desk; group: Group; groups: Map<Group, InboxEntry[]> }) {
+  const rows = groups.get(group) ?? [];
+  // One reply can answer the queued chats and the inbox.
+  const inbox = group === "queued" && rows.some(isQueuedChat) && groups.get("waiting");
+  const select = (entries: InboxEntry[]) => () => {
+    const sessions = entries.map(({ session }) => session);
+    desk.bulk.select(sessions, true);
+  };
   const label = t("select.group.label", { group: t(`group.${group}`) });
   return (
-    <Button bare small class="select-group" aria-label={label} onClick={() => desk.bulk.select(sessions, true)}>
-      {t("select.group")}
-    </Button>
+    <div class="select-group">
+      {inbox && (
+        <Button bare small onClick={select([...rows, ...inbox])}>
+          {t("select.waiting")}
+        </Button>
+      )}
+      {rows.length > 1 && (
+        <Button bare small aria-label={label} onClick={select(rows)}>
+          {t("select.group")}
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -76,7 +76,7 @@ impl StartOnChannel {
 impl WholeEmail {
     /// A recipient whom a mask would hide is rejected instead.
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { files, then, envelope: _, is_chat: _, tags: _, queue: _, agent: _ } = self;
+        let Self { files, then, envelope: _, is_chat: _, tags: _, queue: _, agent: _, is_bulk: _ } = self;
         for file in files {
             file.texts_mut(|text| visit(TextField::Notice, text));
         }

@@ -253,6 +253,14 @@ impl DecisionBuilder<'_> {
         self.push_inbox(by, InboxChanged { assignee, is_unread: current.is_open && !is_own, ..current });
     }
 
+    /// Takes back the assignment that a reply to an unassigned conversation has caused.
+    pub(super) fn unassign_replier(&mut self) {
+        if self.state.inbox_assignee().is_some() {
+            let current = self.state.inbox_report(InboxReason::Replied);
+            self.push_inbox(Actor::System, InboxChanged { assignee: None, ..current });
+        }
+    }
+
     /// Adds the wait, and whether it is unattended. Once its assignee has let it become so, it stays so until
     /// a person replies.
     fn push_inbox(&mut self, by: Actor, mut changed: InboxChanged) {

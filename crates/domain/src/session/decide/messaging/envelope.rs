@@ -1,6 +1,6 @@
 //! Makes a reply one decision, with its files and steps. The first event of an email has the envelope.
 
-use holdfast_base::types::{Audience, Seq};
+use holdfast_base::types::{AgentId, Audience, Seq};
 use holdfast_config::center::messaging::Channel;
 use holdfast_text::email::is_recipient;
 
@@ -21,6 +21,27 @@ use crate::session::{DecisionContext, Draft, Rejection, Session};
 const UNSUPPORTED: Rejection = Rejection::Malformed { field: "email", wants: "needs an email conversation" };
 
 impl Session {
+    /// The author of a whole reply. An agent who may take a queued web chat sends it a bulk reply as a program
+    /// does, without joining, so that it keeps its queue position.
+    fn replier<'a>(
+        &'a self,
+        request: &'a ActRequest,
+        whole: &WholeEmail,
+        rules: &DecisionContext<'_>,
+    ) -> Result<Caller<'a>, Rejection> {
+        let caller = self.caller(&request.by, rules)?;
+        let may_take = |(agent, queue): (&AgentId, &str)| {
+            rules.center.is_team_member(agent, self.unit())
+                && (caller.rank == Rank::Supervisor || rules.center.allows_pull(agent, queue))
+        };
+        let is_in_queue = whole.is_bulk
+            && rules.features().inbox
+            && self.channel().is_none()
+            && caller.here.is_none()
+            && caller.agent.zip(self.queue()).is_some_and(may_take);
+        Ok(if is_in_queue { Caller { rank: Rank::Program, ..caller } } else { caller })
+    }
+
     /// The envelope of an outgoing email, without the number of its parts.
     fn outgoing_envelope(
         &self,
@@ -102,6 +123,7 @@ impl Session {
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn whole_reply(&mut self, request: &ActRequest) -> Result<(), Rejection> {
         let Act::Reply { text, rich, reply_to, email: Some(email), .. } = &request.act else { return Ok(()) };
+        let stays_unassigned = email.is_bulk && self.state.inbox().is_some_and(|it| it.assignee.is_none());
         let first = if request.act.has_only_steps() {
             Some(self.state.seq.next())
         } else if email.is_chat {
@@ -109,6 +131,9 @@ impl DecisionBuilder<'_> {
         } else {
             self.push_email(request)?
         };
+        if stays_unassigned {
+            self.unassign_replier();
+        }
         self.take_steps(request, email)?;
         self.after_sending(request, first)
     }
@@ -126,7 +151,7 @@ impl DecisionBuilder<'_> {
                 wants: "must be `email` in this conversation",
             });
         }
-        let caller = self.state.caller(&request.by, self.rules)?;
+        let caller = self.state.replier(request, whole, self.rules)?;
         let (parts, back) = self.state.email_drafts(&caller, message, whole, self.rules)?;
         let (first, position) = (self.state.seq.next(), self.drafts.len());
         for draft in parts.into_iter().chain(back) {
@@ -143,7 +168,7 @@ impl DecisionBuilder<'_> {
     fn take_steps(&mut self, request: &ActRequest, whole: &WholeEmail) -> Result<(), Rejection> {
         if let Some(change) = &whole.tags {
             let state = Session::clone(&self.state);
-            self.change_tags(&state.caller(&request.by, self.rules)?, change)?;
+            self.change_tags(&state.replier(request, whole, self.rules)?, change)?;
         }
         for target in whole.transfers() {
             self.settle();

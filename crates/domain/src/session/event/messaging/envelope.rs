@@ -80,6 +80,9 @@ pub struct WholeEmail {
     pub queue: Option<String>,
     #[peer(7)]
     pub agent: Option<AgentId>,
+    /// It is one of many: it assigns nobody, and also reaches a chat that stays in its queue.
+    #[peer(8, default)]
+    pub is_bulk: bool,
 }
 
 impl WholeEmail {
