@@ -46,6 +46,8 @@ test("the responses page", async ({ startCluster, person }) => {
   }
 
   await press("New response");
+  await page.getByLabel("Name").waitFor();
+  assert.equal(await page.getByText("Available to").count(), 0, "the only unit is no choice");
   await page.getByLabel("Name").fill("delivery");
   await text.fill("It is on its way, {{ nick");
   await save("A response named delivery already exists");

@@ -92,13 +92,16 @@ function Units({ wording: { units = [] }, onChange }: FieldsProps) {
   const titles = new Map(choices.value?.units.map(({ unit, title }) => [unit, title]));
   const toggle = (unit: string) =>
     onChange({ units: units.includes(unit) ? units.filter((one) => one !== unit) : [...units, unit] });
+  const all = [...new Set([...titles.keys(), ...units])];
+  // A single unit is no choice, unless a supervisor has yet to select it.
+  if (all.length < 2 && (isAdmin.value || units.length > 0)) return null;
   return (
     <fieldset>
       <legend>
         <b>{t("units")}</b> {isAdmin.value && <span class="soft">{t("units.all")}</span>}
       </legend>
       <div class="row wraps">
-        {[...new Set([...titles.keys(), ...units])].map((unit) => (
+        {all.map((unit) => (
           <label key={unit} class="row">
             <input type="checkbox" checked={units.includes(unit)} onChange={() => toggle(unit)} />
             {titles.get(unit) || unit}
