@@ -1592,59 +1592,60 @@ async function hg(e){let t=e instanceof U&&e.code
 })}
 var gg=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
 ,_g=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
-;function e_({resume:e,invitation:t},n){return n instanceof U?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):ui(n.details):ui({})}
-var t_=`push.${W.service}`
-,n_=F(null)
-;async function r_(e){e?.vapid_key&&`PushManager`in window&&(n_.value=await B(()=>import(`./notify-subscription.js`),[],import.meta.url))
+,e_=()=>z.value.startsWith(`en`)&&ol[0]||z.value
+;function t_({resume:e,invitation:t},n){return n instanceof U?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):ui(n.details):ui({})}
+var n_=`push.${W.service}`
+,r_=F(null)
+;async function i_(e){e?.vapid_key&&`PushManager`in window&&(r_.value=await B(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var i_=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(t_),L(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var a_=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(n_),L(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
 let t=this.choice.peek()
 ;t&&this.send(t,!0)
 }
-reset(){this.conversation=null,this.choice.value=this.store.get(t_),this.hasFailed.value=!1
+reset(){this.conversation=null,this.choice.value=this.store.get(n_),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,n_.value,this]
+async toggle(){let[e,t,{key:n}]=[this.choice.value,r_.value,this]
 ;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(sl?t?.subscribeInWindow():t?.subscribe(n))
 ;e&&this.choose({device:ua(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
-choose(e){this.choice.value=e,e?this.store.set(t_,e):this.store.remove(t_)
+choose(e){this.choice.value=e,e?this.store.set(n_,e):this.store.remove(n_)
 }
 send({device:e,subscription:t},n){this.conversation?.registerDevice(n?{kind:`web`,...t}:null,e).catch(({status:e})=>{e===422&&(this.choose(null),this.hasFailed.value=!0)
 })
 }
 }
 ,Z=new lc(`localStorage`,`holdfast.`)
-,a_=e=>function(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+,o_=e=>function(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
 let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
 return new gc(e)}({urls:[af.href],service:W.service,storage:Z.area,...e})
-,Q=a_()
-,o_=(e=W.service)=>Q.visits().get(e)??null
-,s_=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-,c_=e=>/^field\.[^/]+$/.test(e)?W.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
-;function l_(e){let t=Z.keys(``)
-,n=[...new Set([...Q.visits().keys(),...t.flatMap(e=>c_(e)??[])])].filter(e)
+,Q=o_()
+,s_=(e=W.service)=>Q.visits().get(e)??null
+,c_=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,l_=e=>/^field\.[^/]+$/.test(e)?W.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
+;function u_(e){let t=Z.keys(``)
+,n=[...new Set([...Q.visits().keys(),...t.flatMap(e=>l_(e)??[])])].filter(e)
 ;Q.reset(n);
 for(let e
- of t)n.includes(c_(e)??``)&&Z.remove(e);
+ of t)n.includes(l_(e)??``)&&Z.remove(e);
 return n}
-var u_=5e3
-,d_=100
-,f_=class{constructor(e){this.key=`page.${W.service}`,this.store=e
+var d_=5e3
+,f_=100
+,p_=class{constructor(e){this.key=`page.${W.service}`,this.store=e
 }
 created(e,t){this.store.set(this.key,{session:e,page:t,count:1,at:Date.now()})
 }
 report({session:e,access:t},n){this.stop();
 let r=this.store.get(this.key)
 ,i=r?.session===e?r:{session:e,page:``,count:0,at:0}
-;if(i.page===n||i.count>=d_)return;let a=Math.min(i.at+u_-Date.now(),u_)
+;if(i.page===n||i.count>=f_)return;let a=Math.min(i.at+d_-Date.now(),d_)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
 let r={id:ua(),set:{"customer.page":n}}
@@ -1654,7 +1655,7 @@ let r={id:ua(),set:{"customer.page":n}}
 stop(){clearTimeout(this.timer)
 }
 }
-,p_=class{constructor(e,t){this.announced=new lc(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new lc(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,m_=class{constructor(e,t){this.announced=new lc(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new lc(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
@@ -1668,78 +1669,78 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,m_=`*`
-,h_=`owner.${W.service}`
-,g_=F(!1)
+,h_=`*`
+,g_=`owner.${W.service}`
+,__=F(!1)
 ,$=F(``)
-,__=F(0)
-,e1=window.name===`holdfast-loader`||!!cl
-,t1=0
-,n1=e=>e?uc(e):``
-,r1=()=>n1(Y.peek().token)
-,i1=e=>o_(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
-,a1=(e,t=0)=>e<t&&t<=Date.now()
-,o1=e=>/^holdfast\.(question|draft|field)\./.test(e)&&c_(e.slice(Z.prefix.length))===W.service
-;function s1(){let e=o_()
-;return(e?e.subject||!Z.get(h_)?.hasGuest:id(Z,o1))&&i1(W.service)!==r1()?i1(W.service):``}
-function c1(){$.value=$.peek()||s1()
+,e1=F(0)
+,t1=window.name===`holdfast-loader`||!!cl
+,n1=0
+,r1=e=>e?uc(e):``
+,i1=()=>r1(Y.peek().token)
+,a1=e=>s_(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
+,o1=(e,t=0)=>e<t&&t<=Date.now()
+,s1=e=>/^holdfast\.(question|draft|field)\./.test(e)&&l_(e.slice(Z.prefix.length))===W.service
+;function c1(){let e=s_()
+;return(e?e.subject||!Z.get(g_)?.hasGuest:id(Z,s1))&&a1(W.service)!==i1()?a1(W.service):``}
+function l1(){$.value=$.peek()||c1()
 }
-var l1=W.invited??W.resume
-,u1=l1&&s1()?`invited.${l1.session}`:W.service
-;function d1(){let e=`field.${u1}/`
+var u1=W.invited??W.resume
+,d1=u1&&c1()?`invited.${u1.session}`:W.service
+;function f1(){let e=`field.${d1}/`
 ;ad(t=>t.startsWith(Z.prefix+e)),Z.clear(e)
 }
-var f1=({subject:e})=>!r1()||e===``||e===r1()
-;function p1(){Y.value={},fg.value={}
+var p1=({subject:e})=>!i1()||e===``||e===i1()
+;function m1(){Y.value={},fg.value={}
 }
-var m1=new p_(`customer`,e=>{let t=t=>!!t&&[m_,t].includes(e)
-;ad(e=>t(c_(e.slice(Z.prefix.length)))),t(W.service)&&(r1()&&r1()===i1(W.service)||p1(),__.value+=1,$.peek()&&($.value=s1()))
+var h1=new m_(`customer`,e=>{let t=t=>!!t&&[h_,t].includes(e)
+;ad(e=>t(l_(e.slice(Z.prefix.length)))),t(W.service)&&(i1()&&i1()===a1(W.service)||m1(),e1.value+=1,$.peek()&&($.value=c1()))
 })
-;function h1(){e1||g_.peek()||(l1||c1(),g_.value=!0)
+;function g1(){t1||__.peek()||(u1||l1(),__.value=!0)
 }
-function g1(){l_(e=>e===W.service||e.startsWith(`invited.`));
+function _1(){u_(e=>e===W.service||e.startsWith(`invited.`));
 let e=[Y.value,fg.value]
-;m1.announce(W.service),[Y.value,fg.value]=e
+;h1.announce(W.service),[Y.value,fg.value]=e
 }
-var _1=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-;async function e0(e,t){let{events:n}=e.getSnapshot()
+var e0=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+;async function t0(e,t){let{events:n}=e.getSnapshot()
 ;if(!n.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`))return!1;let r={...e.access,body:{id:ua(),text:t}}
 ;return!!await Q.call(`POST /v1/sessions/{session}/messages`,r).catch(()=>null)}
-var t0=e=>`link.${e}/previous`
-;function n0(e,{session:t,access:n,party:r},i){Z.set(t0(e),{session:t,token:n.token,party:r,next:i})
+var n0=e=>`link.${e}/previous`
+;function r0(e,{session:t,access:n,party:r},i){Z.set(n0(e),{session:t,token:n.token,party:r,next:i})
 }
-function r0({events:e,parties:t}){return e.some(e=>e.type===`data`&&e.set?.[`system.deferred`])&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
-var i0=F(Z.get(`sound`)??!0)
-;L(()=>Z.set(`sound`,i0.value));
-var a0=null
-;function o0(e,t,n){let r=e.createOscillator()
+function i0({events:e,parties:t}){return e.some(e=>e.type===`data`&&e.set?.[`system.deferred`])&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
+var a0=F(Z.get(`sound`)??!0)
+;L(()=>Z.set(`sound`,a0.value));
+var o0=null
+;function s0(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var s0=6e4
-,c0=1e3
-,l0=({at:e})=>Q.clock.now()-Date.parse(e)<s0
-,u0=()=>lg.value&&!$.value&&document.visibilityState===`visible`
-,d0=()=>u0()&&(!!cl||document.hasFocus())
-,f0=class{constructor(){this.count=F(0),this.preview=F(void 0),this.first=F(void 0),this.counted=0,this.appearedAt=0
+var c0=6e4
+,l0=1e3
+,u0=({at:e})=>Q.clock.now()-Date.parse(e)<c0
+,d0=()=>lg.value&&!$.value&&document.visibilityState===`visible`
+,f0=()=>d0()&&(!!cl||document.hasFocus())
+,p0=class{constructor(){this.count=F(0),this.preview=F(void 0),this.first=F(void 0),this.counted=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Q.clock.now()
 }
-isSeen(e){return d0()||u0()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+c0)}
+isSeen(e){return f0()||d0()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+l0)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&l0(t)
+,n=t&&t.seq>this.counted&&u0(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&function(){if(i0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{a0??=new AudioContext;
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&function(){if(a0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{o0??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])o0(a0,a0.currentTime+e,t)
+of[[0,660],[.12,880]])s0(o0,o0.currentTime+e,t)
 }catch{}}()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,p0=4
-,m0=24e4
-,h0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,m0=4
+,h0=24e4
+,g0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1757,7 +1758,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:ua(),sent:0})),this.r
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),af).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+m0}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+h0}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1765,14 +1766,14 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=p0&&e.status)throw e;a(0)
+,o=e=>{if(i++>=m0&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function g0(e,t){if(!e)return t?J(`reply.within`,{time:ea(t)}):J(`reply.soon`);let n=hi(Date.now(),e)
+;function _0(e,t){if(!e)return t?J(`reply.within`,{time:ea(t)}):J(`reply.soon`);let n=hi(Date.now(),e)
 ;return J(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:gi(e),time:H(e)})}
-var _0=class{constructor(){this.left=F(null)
+var ev=class{constructor(){this.left=F(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Q.clock.secondsUntil(e)
@@ -1782,23 +1783,23 @@ let t=()=>{this.left.value=Q.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,ev=[`customer`,`agent`,`supervisor`,`bot`]
-,tv=6e4
-,nv=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?_1.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new f0,this.idle=new _0,this.question=rd(Z,`question.${u1}`),this.wantsForm=F(!!this.question.value),this.text=rd(Z,`draft.${u1}`),this.comment=rd(Z,`draft.${u1}/comment`),this.partner=I(()=>this.model.value?(function(e){let t=new Map
+,tv=[`customer`,`agent`,`supervisor`,`bot`]
+,nv=6e4
+,rv=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?e0.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new p0,this.idle=new ev,this.question=rd(Z,`question.${d1}`),this.wantsForm=F(!!this.question.value),this.text=rd(Z,`draft.${d1}`),this.comment=rd(Z,`draft.${d1}/comment`),this.partner=I(()=>this.model.value?(function(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null})(this.model.value):null),this.canReopen=I(()=>{let e=this.state.value
-,t=!!this.service.value?.continue&&!!e&&(!!W.resume||r0(e))
-;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=I(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=I(()=>this.model.value&&function(e,t){let n=Z.get(t0(e))
-;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}(this.name,this.model.value.session)),this.isKept=I(()=>this.ended.value!==`token`&&(!!this.model.value||s_(o_()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new f_(Z),this.email=``,this.name=W.service,this.service=e,this.push=new i_(Z,e);
-let t=o_()
-,n=s_(t)&&t?.session===W.resume?.session?null:W.resume
+,t=!!this.service.value?.continue&&!!e&&(!!W.resume||i0(e))
+;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=I(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=I(()=>this.model.value&&function(e,t){let n=Z.get(n0(e))
+;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}(this.name,this.model.value.session)),this.isKept=I(()=>this.ended.value!==`token`&&(!!this.model.value||c_(s_()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new p_(Z),this.email=``,this.name=W.service,this.service=e,this.push=new a_(Z,e);
+let t=s_()
+,n=c_(t)&&t?.session===W.resume?.session?null:W.resume
 ,r=W.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!s_(o_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
-let i=o_(this.name)?.session
+;r&&(this.name=`invited.${r.session}`),n&&!c_(s_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+let i=s_(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
-;(i=o_(this.name)?.session)!==e&&this.elsewhere()
+;(i=s_(this.name)?.session)!==e&&this.elsewhere()
 });
 let{token:a}=Y.peek()
 ;Y.subscribe(e=>{let t=$.peek()
@@ -1807,17 +1808,19 @@ let{token:a}=Y.peek()
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
 }),L(()=>{ug.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(ug.value).catch(console.error)
 }),L(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>lg.value&&this.findReply(),tv),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),setInterval(()=>lg.value&&this.findReply(),nv),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
 get isInvited(){return this.name!==W.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||function(){let e=Z.get(h_)
-;e&&!r1()&&Z.set(h_,{...e,hasGuest:!0})
+begin(e){this.isInvited||function(){let e=Z.get(g_)
+;e&&!i1()&&Z.set(g_,{...e,hasGuest:!0})
 }(),this.enter(function(e,t){let{name:n,email:r,phone:i}=Y.value
 ,a={..._g({name:n,email:r,phone:i}),...e.contact}
-,o={"customer.language":z.value.startsWith(`en`)&&ol[0]||z.value,..._g({"customer.page":pg.value}),...(e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t])))(fg.value),...e.data}
-;return{..._g({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&W.invited?{invitation:W.invited.invitation,invited:W.invited.session}:{}}}(e,this.isInvited))
+,o={...(e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t])))(fg.value),...e.data}
+,s=W.language||o[`customer.language`]?``:e_()
+,c={"customer.language":e_(),..._g({"customer.language_guess":s,"customer.page":pg.value}),...o}
+;return{..._g({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(c).length&&!t?{data:c}:{},...t&&W.invited?{invitation:W.invited.invitation,invited:W.invited.session}:{}}}(e,this.isInvited))
 }
 async openEarlier(e){return await this.enter(void 0,!0,e),this.view.value===`talk`}
 say(e){let t=this.conversation.value
@@ -1825,85 +1828,85 @@ say(e){let t=this.conversation.value
 }
 again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
-;this.leave(),d1(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
+;this.leave(),f1(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
 
 `),this.wantsForm.value=!0,this.elsewhere()
 }
 reset(){this.leave(),this.push.reset(),this.wantsForm.value=!1,this.trouble.value=``,this.elsewhere()
 }
 async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
-let n=await e0(e,t)
+let n=await t0(e,t)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
 ;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
 }}
-async enter(e,t=!0,n=``){let r=o_(this.name)
+async enter(e,t=!0,n=``){let r=s_(this.name)
 ,i=e??(r?.session?null:r)
 ;this.client?.stop();
-let a=a_({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!u0(),onRetry:({code:e})=>this.request.value&&=e===`busy`?`busy`:`reconnecting`})
+let a=o_({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!d0(),onRetry:({code:e})=>this.request.value&&=e===`busy`?`busy`:`reconnecting`})
 ;this.client=a,i&&(this.view.value=`starting`,this.wantsForm.value=!0,this.trouble.value=``,this.request.value=`connecting`);
 try{let t=await(e?a.start(e):a.resume({preferStored:!0,anyOwner:!0,session:n}))
-;if(!t||this.client!==a)return;i?this.pages.created(t.session,i.data?.[`customer.page`]??``):r||(this.text.value||=this.question.value),(i||!r)&&(this.question.value=``),d1(),this.open(t);
+;if(!t||this.client!==a)return;i?this.pages.created(t.session,i.data?.[`customer.page`]??``):r||(this.text.value||=this.question.value),(i||!r)&&(this.question.value=``),f1(),this.open(t);
 let o=r&&!i&&Y.peek().token&&await a.resume()
 ;o&&o!==t&&this.client===a&&this.open(o)
-}catch(e){if(t&&this.client===a&&await hg(e)&&this.client===a&&(i||n))return this.enter(i??void 0,!1,n);if(this.client!==a||!i)return;i.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=i.text??``),this.trouble.value=e_(i,e),this.show(null)
+}catch(e){if(t&&this.client===a&&await hg(e)&&this.client===a&&(i||n))return this.enter(i??void 0,!1,n);if(this.client!==a||!i)return;i.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=i.text??``),this.trouble.value=t_(i,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
 open(e){let t=this.conversation.peek()
-;t&&t.session!==e.session&&n0(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=o_(this.name)?.email??``,this.push.follow(e),this.show(e)
+;t&&t.session!==e.session&&r0(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=s_(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
 show(e){gt(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&(function(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=F(r())
 ,a=e=>I(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new h0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}})(e),this.request.value=``,this.view.value=e?`talk`:`form`
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new g0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}})(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),(e.type===`message`?ev.includes(n.party(e.by)?.role??``):e.type===`notice`?cd(e):e.type===`closed`)&&this.idle.over(),od(e)!==null&&l0(e)&&d0()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),(e.type===`message`?tv.includes(n.party(e.by)?.role??``):e.type===`notice`?cd(e):e.type===`closed`)&&this.idle.over(),od(e)!==null&&u0(e)&&f0()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
 }
-leave(){this.conversation.value?.forget(),(e=>Z.remove(t0(e)))(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
+leave(){this.conversation.value?.forget(),(e=>Z.remove(n0(e)))(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
 }
-elsewhere(e=!1){let t=o_(this.name)
-;this.view.value===`form`&&(t?t.session&&f1(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&c1(),this.enter(void 0,!e))
+elsewhere(e=!1){let t=s_(this.name)
+;this.view.value===`form`&&(t?t.session&&p1(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&l1(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
 ;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-,rv=F(null)
-;async function iv(e){!W.invited&&(e?.articles||e?.resume_by_identity)&&await B(()=>import(`./chat-Home.js`).then(e=>()=>rv.value=e),__vite__mapDeps([0,1]),import.meta.url).then(e=>e?.(),console.error)
+,iv=F(null)
+;async function av(e){!W.invited&&(e?.articles||e?.resume_by_identity)&&await B(()=>import(`./chat-Home.js`).then(e=>()=>iv.value=e),__vite__mapDeps([0,1]),import.meta.url).then(e=>e?.(),console.error)
 }
-function av(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+function ov(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var ov=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function sv(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+var sv=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function cv(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
 ,r=[t,mi(n),``,...function(e){let t=t=>e.isMine(t)?J(`talk.you`):e.party(t)?.nick||J(`talk.someone`)
 ;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${H(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${H(n.at)} ${t(n.by)}: ${n.url}`];let r=em(n,e)
-;return r?[`${H(n.at)} ${ov(r)}`]:[]})}(e),``].join(`\r
+;return r?[`${H(n.at)} ${sv(r)}`]:[]})}(e),``].join(`\r
 `)
-,i=`${J(`copy.title`,{day:ov(gi(n))})}.txt`
+,i=`${J(`copy.title`,{day:sv(gi(n))})}.txt`
 ;if(dg.value)return X(`download`,{name:i,text:r});let a=document.createElement(`a`)
 ;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var cv=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function lv({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var lv=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function uv({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),cv()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),lv()
 }
 ;return G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>G(q,{bare:!0,icon:uu,iconLabel:J(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function uv({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,cv()
+function dv({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,lv()
 }
 ;return G(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
 },children:[G(fu,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:2,maxLength:1e3,value:e.comment.value,onInput:({currentTarget:t})=>e.comment.value=t.value}),G(`div`,{class:`row`,children:[G(q,{type:`submit`,primary:!0,class:`grow`,children:J(`write.send`)}),G(q,{bare:!0,onClick:n,children:J(`survey.skip`)})]})]})}
-function dv({model:e}){let{session:t,events:n}=e
-,r=rd(Z,`draft.${u1}/files`)
+function fv({model:e}){let{session:t,events:n}=e
+,r=rd(Z,`draft.${d1}/files`)
 ,i=ot(()=>F(JSON.parse(r.peek()||`[]`)),[])
 ,a=({name:e,after:t})=>n.value.some(n=>n.seq>t&&n.type===`notice`&&n.kind===`file`&&n.name===e)
 ,o=i.value.filter(e=>e.session===t&&!a(e))
@@ -1911,25 +1914,25 @@ function dv({model:e}){let{session:t,events:n}=e
 ;return at(()=>{let e=[...o,...s.map(({name:e})=>({session:t,name:e,after:n.peek().at(-1)?.seq??0}))]
 ;r.value=e.length?JSON.stringify(e):``
 },[o.length,s.map(({name:e})=>e).join()]),o.length===0?null:G(`div`,{class:`pending`,children:G(`div`,{class:`message mine last refused`,children:[G(`div`,{class:`what`,dir:`auto`,children:o.map(({name:e})=>e).join(`, `)}),G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:J(`file.lost`)}),G(q,{bare:!0,onClick:()=>i.value=[],children:J(`talk.throwAway`)})]})]})})}
-var fv=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,pv=[`name`,`email`,`phone`]
-,mv={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,hv={name:`name`,email:`email`,phone:`tel`}
-,gv=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
-,_v=e=>/^\S+@\S+\.\S+$/.test(e)
-;function ey(e,t){let n={}
+var pv=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,mv=[`name`,`email`,`phone`]
+,hv={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,gv={name:`name`,email:`email`,phone:`tel`}
+,_v=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
+,ey=e=>/^\S+@\S+\.\S+$/.test(e)
+;function ty(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!_v(e)&&(n[r]=J(`form.email`))
+;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!ey(e)&&(n[r]=J(`form.email`))
 }return n}
-function ty({chat:e,service:t,hidden:n}){let r=R({})
-,i=function(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=gv.get(e)??[]
+function ny({chat:e,service:t,hidden:n}){let r=R({})
+,i=function(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=_v.get(e)??[]
 ;return n&&!z.value.startsWith(t)?J(n):e}(e.label)}))
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:J(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:J(`form.address`),kind:`email`,required:!1})
-;return[...r,...fv(e)&&e?.reply_by_email?i:[],...t]}(t).filter(e=>!function(e){let t=Y.value
-;return!!t.token&&pv.includes(e.name)&&!ey([{...e,required:!0}],t)[e.name]}(e))
+;return[...r,...pv(e)&&e?.reply_by_email?i:[],...t]}(t).filter(e=>!function(e){let t=Y.value
+;return!!t.token&&mv.includes(e.name)&&!ty([{...e,required:!0}],t)[e.name]}(e))
 ,a=e.view.value===`starting`
 ,o=e.line.value===`busy`?J(`line.busy`):e.trouble.value
 ;return G(`form`,{id:`welcome`,class:`form`,hidden:n,onInput:()=>e.wantsForm.value=!0,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
@@ -1937,57 +1940,57 @@ function ty({chat:e,service:t,hidden:n}){let r=R({})
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=ey(i,c);
+;e.question.value=l,r.value=ty(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>pv.includes(e))),data:Object.fromEntries(d.filter(([e])=>!pv.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>mv.includes(e))),data:Object.fromEntries(d.filter(([e])=>!mv.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
 },noValidate:!0,children:[G(fu,{label:J(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>G(ny,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:o?`trouble`:`unseen`,role:`alert`,children:o||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:fv(t)?`form.send`:`form.start`)})]})}
-function ny({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=rd(Z,`field.${u1}/${n}`)
+}}),i.map(e=>G(ry,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:o?`trouble`:`unseen`,role:`alert`,children:o||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:pv(t)?`form.send`:`form.start`)})]})}
+function ry({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=rd(Z,`field.${d1}/${n}`)
 ,c=Y.value[n]
-;return G(fu,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:mv[i],autocomplete:hv[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return G(fu,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:hv[i],autocomplete:gv[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function ry({chat:e}){let t=e.conversation.value
+function iy({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&ds(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(ay,{status:n,email:oy(e)}):i&&G(iy,{status:n})}),r&&t&&G(sy,{status:n,conversation:t,known:oy(e)},t.session)]})}
-function iy({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(oy,{status:n,email:sy(e)}):i&&G(ay,{status:n})}),r&&t&&G(cy,{status:n,conversation:t,known:sy(e)},t.session)]})}
+function ay({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return G(`b`,{children:J(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return G(x,{children:[G(`b`,{children:J(`wait.place`,{count:t})}),n!==void 0&&G(`p`,{children:J(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),G(`p`,{class:`soft`,children:[r&&`${J(`wait.limit`,{time:ea(r)})} `,J(i?`wait.more`:`wait.details`)]})]})}
-function ay({status:{reply:e={},queue:t},email:n}){let r=g0(e.opens_at,e.within_s)
+function oy({status:{reply:e={},queue:t},email:n}){let r=_0(e.opens_at,e.within_s)
 ;return e.needs_message?G(x,{children:[G(`b`,{children:J(`form.leave`)}),G(`p`,{children:r})]}):G(x,{children:[G(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&G(`p`,{children:J(`wait.place`,{count:t.position})}),G(`p`,{class:`soft`,children:e.by_email&&n?J(`reply.email`,{email:gr(n)}):J(`reply.here`)})]})}
-function oy({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function sy({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
+function sy({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function cy({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
 ,i=R(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?G(q,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:J(`reply.change`)}):null:G(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=_v(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,cv())
+,s=ey(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,lv())
 },noValidate:!0,children:[G(fu,{label:J(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),G(q,{type:`submit`,children:J(`reply.save`)})]})}
-var cy=F(null)
-;function ly({chat:e,title:t,hasPreview:n}){let r=e.model.value
+var ly=F(null)
+;function uy({chat:e,title:t,hasPreview:n}){let r=e.model.value
 ,i=e.ended.value!==``
 ,a=i&&!e.asks.value
 ,o=e.survey.value
-,[s,c]=[e.previous.value,cy.value]
-;s&&!c&&B(()=>import(`./chat-Earlier.js`).then(e=>()=>cy.value=e.default),[],import.meta.url).then(e=>e?.(),console.error);
+,[s,c]=[e.previous.value,ly.value]
+;s&&!c&&B(()=>import(`./chat-Earlier.js`).then(e=>()=>ly.value=e.default),[],import.meta.url).then(e=>e?.(),console.error);
 let l=!a||e.canReopen.value&&o!==`comment`
 ,u=!a&&r?.held.value||[]
-;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(ig,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(lv,{model:r}),G(tm,{model:r}),G(mp,{model:r,id:`pending`,onEdit:t=>e.text.value=dy(e.text.value,t)}),G(hd,{model:r}),G(dv,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(ry,{chat:e}),G(uy,{chat:e}),r&&o===`comment`&&G(uv,{chat:e,model:r}),r&&G(pd,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(ed,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(dd,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
+;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(ig,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(uv,{model:r}),G(tm,{model:r}),G(mp,{model:r,id:`pending`,onEdit:t=>e.text.value=fy(e.text.value,t)}),G(hd,{model:r}),G(fv,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(iy,{chat:e}),G(dy,{chat:e}),r&&o===`comment`&&G(dv,{chat:e,model:r}),r&&G(pd,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(ed,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(dd,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
 }}),hasFiles:u.length>0,onSend:t=>{t&&e.say(t),r.files?.add(u),r.held.value=[]
-},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:ou,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:iu,onClick:()=>r&&sv(r,t),children:J(`menu.save`)})]})]})}
-function uy({chat:e}){let t=e.idle.left.value
+},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:ou,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:iu,onClick:()=>r&&cv(r,t),children:J(`menu.save`)})]})]})}
+function dy({chat:e}){let t=e.idle.left.value
 ;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:J(`line.reconnecting`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`busy`,children:J(`line.busy`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
-var dy=(e,t)=>e.trim()?`${t}
+var fy=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function fy({chat:e,title:t,logo:n,onBack:r}){let i=e.partner.value
+;function py({chat:e,title:t,logo:n,onBack:r}){let i=e.partner.value
 ,a=e.line.value
-;return G(`header`,{children:[r&&G(q,{bare:!0,id:`back`,iconLabel:J(`home.back`),icon:tu,onClick:r}),i?G(pu,{name:i.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:i?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":a,children:a===`connected`&&i&&!i.isAway?`${t}, ${J(`line.here`)}`:a&&a!==`reconnecting`&&a!==`busy`?J(`line.${a}`):``})]}),e.model.value&&G(py,{chat:e,title:t}),ll&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:fl,onClick:()=>X(`close`)})]})}
-function py({chat:e,title:t}){let n=R(!1)
+;return G(`header`,{children:[r&&G(q,{bare:!0,id:`back`,iconLabel:J(`home.back`),icon:tu,onClick:r}),i?G(pu,{name:i.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:i?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":a,children:a===`connected`&&i&&!i.isAway?`${t}, ${J(`line.here`)}`:a&&a!==`reconnecting`&&a!==`busy`?J(`line.${a}`):``})]}),e.model.value&&G(my,{chat:e,title:t}),ll&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:fl,onClick:()=>X(`close`)})]})}
+function my({chat:e,title:t}){let n=R(!1)
 ,r=j(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
@@ -1999,9 +2002,9 @@ let o=e=>()=>{n.value=!1,e()
 }
 ;return G(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
 },children:[G(q,{bare:!0,iconLabel:J(`menu.open`),icon:ml,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:iu,onClick:o(()=>i&&sv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:du,"aria-pressed":i0.value,onClick:()=>{i0.value=!i0.value
-},children:[J(`menu.sound`),i0.value?G(hl,{}):null]}),n_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:ou,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(hl,{}):null]}),e.ended.value?G(q,{bare:!0,icon:ou,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:au,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
-function my({chat:e,service:{value:t}}){let n=W.title||av(W.service,t?.title)
+}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:iu,onClick:o(()=>i&&cv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:du,"aria-pressed":a0.value,onClick:()=>{a0.value=!a0.value
+},children:[J(`menu.sound`),a0.value?G(hl,{}):null]}),r_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:ou,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(hl,{}):null]}),e.ended.value?G(q,{bare:!0,icon:ou,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:au,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
+function hy({chat:e,service:{value:t}}){let n=W.title||ov(W.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
@@ -2009,7 +2012,7 @@ let a=e.unread.preview.value
 ,o=a&&!lg.value&&!$.value&&od(a)
 ;A(()=>X(`unread`,{count:i}),[i]),A(()=>{document.documentElement.classList.toggle(`peeks`,!!o),X(`peek`,{on:!!o})
 },[!!o]);
-let s=rv.value
+let s=iv.value
 ;A(()=>t?.resume_by_identity?s?.followEarlier(e):void 0,[s]);
 let c=s?.hasContent(t)?s.Home:void 0
 ,l=!!c&&e.view.value===`form`&&!e.wantsForm.value
@@ -2018,38 +2021,38 @@ let c=s?.hasContent(t)?s.Home:void 0
 ;at(()=>{t.current!==e&&document.hasFocus()&&(!e||matchMedia(`(pointer: fine)`).matches)&&document.querySelector(e?`#search, #write`:`#first`)?.focus(),t.current=e
 },[e])
 }let u=e.ended.value?!!c||!!(t?.resume_by_identity&&Y.value.token):!!c&&!l&&e.view.value===`form`
-;return $.value?G(gy,{chat:e}):o?G(_y,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
-},children:[G(fy,{chat:e,title:n,logo:t?.appearance?.logo,onBack:u?()=>{e.ended.value&&e.again(),e.wantsForm.value=!1
-}:void 0}),r&&G(e2,{service:t}),c&&G(c,{chat:e,hasSearch:!!t?.articles,hidden:!l},`home ${e.model.value?.session}`),G(ty,{chat:e,service:t,hidden:!r||l},e.model.value?.session),G(ly,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
-var hy=F(!ll)
-;setTimeout(()=>hy.value=!0,3e3);
-function gy({chat:e}){let t=e&&hy.value
-;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:g1,children:J(`menu.new`)}),ll&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
-function _y({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(pu,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:pp(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:au,onClick:n})]})}
-function e2({service:e}){var t
+;return $.value?G(_y,{chat:e}):o?G(e2,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
+},children:[G(py,{chat:e,title:n,logo:t?.appearance?.logo,onBack:u?()=>{e.ended.value&&e.again(),e.wantsForm.value=!1
+}:void 0}),r&&G(t2,{service:t}),c&&G(c,{chat:e,hasSearch:!!t?.articles,hidden:!l},`home ${e.model.value?.session}`),G(ny,{chat:e,service:t,hidden:!r||l},e.model.value?.session),G(uy,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
+var gy=F(!ll)
+;setTimeout(()=>gy.value=!0,3e3);
+function _y({chat:e}){let t=e&&gy.value
+;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:_1,children:J(`menu.new`)}),ll&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
+function e2({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(pu,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:pp(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:au,onClick:n})]})}
+function t2({service:e}){var t
 ;let n=e?.open===!1
-,r=fv(e)
-;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?hi(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:gi(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:g0(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-var t2=[1,2,3,4,5]
-;function n2(e){let t=this.length-1
+,r=pv(e)
+;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?hi(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:gi(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:_0(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+var n2=[1,2,3,4,5]
+;function r2(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function r2(e){return this[this.findLastIndex(e)]}
+function i2(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:r2,findLastIndex:n2}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var i2=F(null)
-,a2=document.documentElement
-;a2.classList.toggle(`framed`,ll),[`light`,`dark`].includes(W.theme)&&a2.classList.add(W.theme);
-function o2(){let e=W.theme?W.theme===`dark`:s2.matches
-,t=W.accent||i2.value?.appearance?.accent||``
-;a2.style.cssText=``;
+of Object.entries({findLast:i2,findLastIndex:r2}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var a2=F(null)
+,o2=document.documentElement
+;o2.classList.toggle(`framed`,ll),[`light`,`dark`].includes(W.theme)&&o2.classList.add(W.theme);
+function s2(){let e=W.theme?W.theme===`dark`:c2.matches
+,t=W.accent||a2.value?.appearance?.accent||``
+;o2.style.cssText=``;
 for(let[n,r]
-of Object.entries(la(t,e)??{}))a2.style.setProperty(n,r)
+of Object.entries(la(t,e)??{}))o2.style.setProperty(n,r)
 }
-var s2=matchMedia(`(prefers-color-scheme: dark)`)
-;s2.addEventListener(`change`,o2),L(o2);
-var c2=document.getElementById(`page`)
-,l2=async function(e,t){let n=function(e,t){for(let n
+var c2=matchMedia(`(prefers-color-scheme: dark)`)
+;c2.addEventListener(`change`,s2),L(s2);
+var l2=document.getElementById(`page`)
+,u2=async function(e,t){let n=function(e,t){for(let n
  of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
 ;if(t.includes(e))return e}return`en`}([fr.peek()??``,...e],t)
 ;mr=n;
@@ -2057,49 +2060,49 @@ try{await Promise.all(hr.map(e=>e(n)))
 }catch{await Promise.all(hr.map(e=>e(`en`)))
 }z.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=z.value,document.documentElement.dir=pr.includes(n)?`rtl`:`ltr`
 }(ol,oi)
-,u2=e=>(i2.value=e,e?.track_page&&X(`track`),r_(e),iv(e))
-,d2=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>sl&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,d2=e=>(a2.value=e,e?.track_page&&X(`track`),i_(e),av(e))
+,f2=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>sl&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(u2):Q.service(W.language||navigator.language).catch(()=>null).then(u2)
-;a2.classList.add(`early`),Promise.race([Promise.all([l2,d2]),new Promise(e=>setTimeout(e,500))]).then(()=>a2.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var f2=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first, #search`)]:[]).find(e=>e.offsetParent)?.focus()
+}(d2):Q.service(W.language||navigator.language).catch(()=>null).then(d2)
+;o2.classList.add(`early`),Promise.race([Promise.all([u2,f2]),new Promise(e=>setTimeout(e,500))]).then(()=>o2.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var p2=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first, #search`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,f2),c2&&W.rate?fe(G(function({link:{session:e,token:t},service:{value:n}}){let r=R(``)
-,i=R(t2.find(e=>e===W.score))
+;window.addEventListener(`focus`,p2),l2&&W.rate?fe(G(function({link:{session:e,token:t},service:{value:n}}){let r=R(``)
+,i=R(n2.find(e=>e===W.score))
 ,a=rd(Z,`draft.invited.${e}/comment`)
 ;(r.value===`survey.done`||r.value===`survey.used`)&&(a.value=``);
 let o=R(!1)
 ,s=n=>ro(()=>Q.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
 ,c=e=>{r.value||=e instanceof U&&e.code===`session_closed`?`survey.used`:`emails.failed`
 }
-;return A(()=>void s({}).catch(c),[]),document.title=W.title||av(W.service,n?.title),G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:document.title}),G(`p`,{role:`status`,children:J(r.value||`survey.rating`)}),!r.value&&G(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
+;return A(()=>void s({}).catch(c),[]),document.title=W.title||ov(W.service,n?.title),G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:document.title}),G(`p`,{role:`status`,children:J(r.value||`survey.rating`)}),!r.value&&G(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
 let t=String(new FormData(e.currentTarget).get(`comment`))
 ;s({score:i.value,comment:t}).then(()=>r.value=`survey.done`,c)
-},children:[G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:t2.map(e=>G(q,{bare:!0,icon:uu,iconLabel:J(`survey.stars`,{count:e,all:t2.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),G(fu,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),G(q,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:J(`write.send`)})]})]})},{link:W.rate,service:i2}),c2):c2&&(W.notify||W.unsubscribe)?fe(G(function({service:{value:e}}){let t=R(`ask`)
+},children:[G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:n2.map(e=>G(q,{bare:!0,icon:uu,iconLabel:J(`survey.stars`,{count:e,all:n2.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),G(fu,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),G(q,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:J(`write.send`)})]})]})},{link:W.rate,service:a2}),l2):l2&&(W.notify||W.unsubscribe)?fe(G(function({service:{value:e}}){let t=R(`ask`)
 ,{unsubscribe:n}=W
 ,r=n?`emails`:`notify`
-,i=W.title||av(W.service,e?.title)
-,a=async()=>{if(!n)return n_.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
+,i=W.title||ov(W.service,e?.title)
+,a=async()=>{if(!n)return r_.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await ro(()=>Q.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!n_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:i2}),c2):c2&&g_.subscribe(e=>e?function(e){let[t,n]=[new nv(i2),__.peek()]
-;__.subscribe(r=>{r>n&&t.reset(),fe(G(my,{chat:t,service:i2},r),e),f2()
+;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!r_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:a2}),l2):l2&&__.subscribe(e=>e?function(e){let[t,n]=[new rv(a2),e1.peek()]
+;e1.subscribe(r=>{r>n&&t.reset(),fe(G(hy,{chat:t,service:a2},r),e),p2()
 }),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value})),L(()=>X(`kept`,{on:t.isKept.value}))
-}(c2):fe(G(gy,{}),c2)),async function(){ll&&_c.set(`hasWidget`,!0);
+}(l2):fe(G(_y,{}),l2)),async function(){ll&&_c.set(`hasWidget`,!0);
 let e=Q.owner()
-;mg(async t=>{await e,m1.check();
+;mg(async t=>{await e,h1.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!a1(n,t1)&&!a1(n,Z.get(`resetAt`)??0)
-;t.holdfast===`shown`&&(e1=!1),t.holdfast===`reset`&&function(e){p1(),e!==Z.get(`resetAt`)&&(l_(()=>!0),Z.set(`resetAt`,e),m1.announce(m_)),X(`reset`)
-}(n),t.holdfast===`identify`&&r&&function(e,t){let[n,r]=[n1(e.token),i1(W.service)]
+,r=!o1(n,n1)&&!o1(n,Z.get(`resetAt`)??0)
+;t.holdfast===`shown`&&(t1=!1),t.holdfast===`reset`&&function(e){m1(),e!==Z.get(`resetAt`)&&(u_(()=>!0),Z.set(`resetAt`,e),h1.announce(h_)),X(`reset`)
+}(n),t.holdfast===`identify`&&r&&function(e,t){let[n,r]=[r1(e.token),a1(W.service)]
 ,i=n&&r&&n!==r
-,a=Z.get(h_)?.at??0
-;if(i&&a1(t,a))return t1=a,p1();if(n&&r1()&&n!==r1()&&p1(),Y.value={...Y.value,...e},!n)return;let o=i?l_(e=>i1(e)===r||e.startsWith(`invited.`)):[]
-;Z.set(h_,{hash:n,at:a1(t,a)?a:t});
+,a=Z.get(g_)?.at??0
+;if(i&&o1(t,a))return n1=a,m1();if(n&&i1()&&n!==i1()&&m1(),Y.value={...Y.value,...e},!n)return;let o=i?u_(e=>a1(e)===r||e.startsWith(`invited.`)):[]
+;Z.set(g_,{hash:n,at:o1(t,a)?a:t});
 for(let e
- of o)m1.announce(e);
+ of o)h1.announce(e);
 n===$.peek()&&($.value=``)
-}(gg(t.known),n),t.holdfast===`set`&&r&&(fg.value={...fg.value,...gg(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:n1(`${t.known.token}`)}),h1()
-}),X(`ready`),await e,h1()
+}(gg(t.known),n),t.holdfast===`set`&&r&&(fg.value={...fg.value,...gg(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:r1(`${t.known.token}`)}),g1()
+}),X(`ready`),await e,g1()
 }();
 export{F as C,A as E,L as S,j as T,gi as _,ag as a,R as b,sp as c,fl as d,tu as f,uc as g,W as h,J as i,q as l,G as m,lg as n,_h as o,pl as p,Y as r,dp as s,Q as t,ou as u,H as v,ot as w,I as x,z as y};

@@ -1,4 +1,4 @@
-import{i as e,r as t}from"./runs.js";import{i as n,n as r,t as i}from"./RunDetails.js";import{Br as k,En as o,Gt as s,Ir as c,Vn as l,Xr as u,Yn as d,Zr as f,_r as M,at as m,bn as h,dt as g,ei as _,gn as v,hr as y,it as b,ot as x,ti as S,vr as C,vt as w,wr as T,yn as E}from"./shared.js";import{n as D,t as O}from"./ArgumentFields.js";import{a,t as A}from"./Values.js";import{U,p}from"./work.js";var N=[`action_open`,`action_unresolved`,`no_proposal`,`no_action`]
+import{i as e,r as t}from"./runs.js";import{i as n,n as r,t as i}from"./RunDetails.js";import{Br as k,En as o,Gt as s,Ir as c,Vn as l,Xr as u,Yn as d,Zr as f,_r as M,at as m,bn as h,dt as g,ei as _,gn as v,hr as y,it as b,ot as x,ti as S,vr as C,vt as w,wr as T,yn as E}from"./shared.js";import{n as D,t as O}from"./ArgumentFields.js";import{a,t as A}from"./Values.js";import{W,p}from"./work.js";var N=[`action_open`,`action_unresolved`,`no_proposal`,`no_action`]
 ;function P(t){let n=N.find(e=>e===t.code)
 ;if(n)return e(`error.${n}`);let r=t.detail?.replace(/arguments\/([^:]+):/g,(e,t)=>M(t))
 ;return t.code===`invalid_arguments`&&C(r??``)||x(t)}
@@ -12,9 +12,9 @@ function L({desk:t,one:n,run:r}){let{seq:k,action:o,at:l,needs_confirmation:u,is
 ,O=F(n.session).find(({name:e})=>e===o)?.parameters
 ,a=b(P)
 ,A=r.stage===`approval`
-,U={session:n.session,proposal:k}
+,W={session:n.session,proposal:k}
 ,p=async e=>{let r=y()
-;A?await d(`POST /v1/sessions/{session}/actions/{proposal}/${e?`approve`:`decline`}`,{path:U,body:{id:r}}):await d(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:U,body:{id:r,happened:e}}),_&&(await n.readLateEvents(),t.lists.refresh())
+;A?await d(`POST /v1/sessions/{session}/actions/{proposal}/${e?`approve`:`decline`}`,{path:W,body:{id:r}}):await d(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:W,body:{id:r,happened:e}}),_&&(await n.readLateEvents(),t.lists.refresh())
 }
 ,N=(t,n)=>E(w,{"aria-disabled":a.busy.value,onClick:({detail:e})=>e<2&&void a.run(()=>p(t)),children:e(n)})
 ,I=e(A?`approval`:`unknown`,{title:c(h(o))})
@@ -26,7 +26,7 @@ var R=64
 ,{busy:l,error:u,run:f}=b(B)
 ,m=e=>f(()=>d(`POST /v1/sessions/{session}/actions`,{path:{session:t.session},body:{id:e,action:i}}))
 ,h=s.findLast(({proposed:e})=>e.action===i)
-,g=U(c)||[...c.here.values()].some(({role:e})=>e===`bot`)
+,g=W(c)||[...c.here.values()].some(({role:e})=>e===`bot`)
 ,v=!s.some(({stage:e})=>e===`running`||e===`customer`)
 ,x=!h&&p(c)&&v&&!g
 ,S=t.model.events.value.some(({type:e,by:t})=>e===`message`&&t===c.customer)
@@ -44,15 +44,15 @@ let O=s.findLast(e=>e.proposed.action===i&&e.ended)
 function H({one:n}){let r=F(n.session)
 ,i=t(n.model.events.value)
 ,k=r.filter(e=>!z(e))
-;return E(S,{children:[r.filter(z).map(e=>E(V,{one:n,action:e,runs:i},e.name)),k.length>0&&E(`section`,{"aria-label":e(`actions`),children:[E(`h2`,{children:e(`actions`)}),k.map(e=>E(j,{session:n.session,action:e,runs:i.filter(({proposed:t})=>t.action===e.name)},e.name))]})]})}
-function j({session:t,action:i,runs:o}){let s=o.at(-1)
+;return E(S,{children:[r.filter(z).map(e=>E(V,{one:n,action:e,runs:i},e.name)),k.length>0&&E(`section`,{"aria-label":e(`actions`),children:[E(`h2`,{children:e(`actions`)}),k.map(e=>E(U,{session:n.session,action:e,runs:i.filter(({proposed:t})=>t.action===e.name)},e.name))]})]})}
+function U({session:t,action:i,runs:o}){let s=o.at(-1)
 ,c=k(!1)
 ,l=u(null)
 ,d=()=>{l.current?.contains(document.activeElement)&&l.current.querySelector(`button`)?.focus(),c.value=!1
 }
 ,{ended:f,stage:m}=s??{}
-;return E(`div`,{ref:l,class:`action-item`,children:[E(w,{small:!0,"aria-expanded":c.value,onClick:()=>c.value=!c.value,children:E(`span`,{class:`cut`,children:M(i.name,i.title)})}),c.value&&E(W,{session:t,action:i,runs:o,onClose:d}),E(`p`,{role:`status`,class:`soft small-text`,children:s&&`${T((f??s.proposed).at)} · ${f&&f.outcome===m?n(f):e(`stage.${s.stage}`)}`}),s&&E(r,{run:s})]})}
-function W({session:t,action:n,runs:r,onClose:o}){let s=a(n.parameters)
+;return E(`div`,{ref:l,class:`action-item`,children:[E(w,{small:!0,"aria-expanded":c.value,onClick:()=>c.value=!c.value,children:E(`span`,{class:`cut`,children:M(i.name,i.title)})}),c.value&&E(j,{session:t,action:i,runs:o,onClose:d}),E(`p`,{role:`status`,class:`soft small-text`,children:s&&`${T((f??s.proposed).at)} · ${f&&f.outcome===m?n(f):e(`stage.${s.stage}`)}`}),s&&E(r,{run:s})]})}
+function j({session:t,action:n,runs:r,onClose:o}){let s=a(n.parameters)
 ,c=k([])
 ,l=k(null)
 ,M=n.effect===`read`

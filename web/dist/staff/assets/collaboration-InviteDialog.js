@@ -1,4 +1,4 @@
-import{Br as e,C,En as n,Ir as r,Yn as i,_,ft as o,hr as s,it as c,pt as l,qn as u,yn as d,yt as f}from"./shared.js";import{I as p,L as m,Y as h}from"./work.js";var g=[`consult`,`conference`]
+import{Br as e,C,En as n,Ir as r,Yn as i,_,ft as o,hr as s,it as c,pt as l,qn as u,yn as d,yt as f}from"./shared.js";import{L as p,R as m,X as h}from"./work.js";var g=[`consult`,`conference`]
 ,a=50
 ;function v({one:v,onClose:y}){let b=e(``)
 ,x=e(``)

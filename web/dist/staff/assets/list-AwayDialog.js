@@ -1,4 +1,4 @@
-import{An as e,Dn as t,Yn as n,ft as r,it as i,m,sr as o,vt as s,yn as c,yt as l}from"./shared.js";import{Y as u,_}from"./work.js";var f=864e5
+import{An as e,Dn as t,Yn as n,ft as r,it as i,m,sr as o,vt as s,yn as c,yt as l}from"./shared.js";import{X as u,_}from"./work.js";var f=864e5
 ,p=e=>_(e).slice(0,10)
 ;function a({agent:_,onClose:a}){let{busy:h,error:g,run:d}=i()
 ,v=t(_)

@@ -1,4 +1,4 @@
-import{Bn as e,Br as t,En as n,Pn as r,ft as i,kn as a,p,qr as s,sr as c,ti as l,vt as u,wr as d,yn as f,yt as o,zn as m}from"./shared.js";import{Y as v,_,g,h}from"./work.js";function y({one:y,onClose:b}){let x=s(()=>c.now(),[])
+import{Bn as e,Br as t,En as n,Pn as r,ft as i,kn as a,p,qr as s,sr as c,ti as l,vt as u,wr as d,yn as f,yt as o,zn as m}from"./shared.js";import{X as v,_,g,h}from"./work.js";function y({one:y,onClose:b}){let x=s(()=>c.now(),[])
 ,S=s(()=>y.lastShown,[])
 ,C=(r(y.facts.peek().service)?.park_for_s??0)*1e3
 ,w=t(_(x+C))

@@ -8,7 +8,8 @@ function ce({code:e,template:t,onChange:n}){let r=p()
 ,[N]=o(t)
 ;return E(`div`,{children:[E(O,{id:r,lines:4,label:e?j(`text.in`,{language:M(e)}):j(`text`),value:i(t),error:N&&j(`placeholder.unknown`,{text:N}),onInput:({currentTarget:e})=>n(a(e.value))}),E(L,{id:r})]})}
 function le({wording:{units:e=[]},onChange:t}){let n=new Map(s.value?.units.map(({unit:e,title:t})=>[e,t]))
-;return E(`fieldset`,{children:[E(`legend`,{children:[E(`b`,{children:j(`units`)}),` `,c.value&&E(`span`,{class:`soft`,children:j(`units.all`)})]}),E(`div`,{class:`row wraps`,children:[...new Set([...n.keys(),...e])].map(r=>E(`label`,{class:`row`,children:[E(`input`,{type:`checkbox`,checked:e.includes(r),onChange:()=>(n=>t({units:e.includes(n)?e.filter(e=>e!==n):[...e,n]}))(r)}),n.get(r)||r]},r))})]})}
+,r=[...new Set([...n.keys(),...e])]
+;return r.length<2&&(c.value||e.length>0)?null:E(`fieldset`,{children:[E(`legend`,{children:[E(`b`,{children:j(`units`)}),` `,c.value&&E(`span`,{class:`soft`,children:j(`units.all`)})]}),E(`div`,{class:`row wraps`,children:r.map(r=>E(`label`,{class:`row`,children:[E(`input`,{type:`checkbox`,checked:e.includes(r),onChange:()=>(n=>t({units:e.includes(n)?e.filter(e=>e!==n):[...e,n]}))(r)}),n.get(r)||r]},r))})]})}
 var ue=6
 ;function K(e){if(!(e instanceof _))throw e;return e.code===`malformed_field`?oe(v(e.message)):x(e.details)}
 var q=e=>JSON.stringify(e&&[e.shortcut,e.category,e.units,Object.entries(e.text).sort(),m(e.effects)])

@@ -123,7 +123,7 @@ hear({tab:e,looked:t,asks:n}){t?this.looked.add(e):this.looked.delete(e),n&&this
 ,ef=D(gd.get(`loudness`)??`full`)
 ;function tf(){typeof Notification<`u`&&Notification.permission==="default"&&Notification.requestPermission()
 }
-var Q=e({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under My teams.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,"select.group":`Select`,"select.group.label":`Select the group {group}`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,reply:`Reply`,"reply.title":{one:`Reply to {count} conversation`,other:`Reply to {count} conversations`},"reply.send":{one:`Send {count} reply`,other:`Send {count} replies`},"reply.what":`What to send`,"reply.typed":`Write a reply`,"reply.find":`Find a response or macro`,"reply.audience":{one:`{language}: {count} customer`,other:`{language}: {count} customers`},"reply.services":`This goes to customers of several services: {services}.`,"reply.unknown":`Unknown language`,"reply.same":`Leave empty to send the first text`,"reply.untranslated":`No translation`,"reply.default":`Default text`,"snooze.title":{one:`Snooze {count} conversation`,other:`Snooze {count} conversations`},"run.others":{one:`{count} live or ended conversation is left out.`,other:`{count} live or ended conversations are left out.`},"run.excess":`This takes the first {max}. The rest ({count}) stay selected.`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. You can undo it for email and messages, but not for live chats.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"results.stop":`Stop`,"done.replied":`Replied`,"done.snoozed":`Snoozed until {due}`,"failed.response":`This response no longer exists.`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.unread":`Skipped: the customer has written again`,"failed.woken":`This conversation is no longer snoozed.`,"failed.live":`Skipped: answer this live chat on its own`,"failed.ended":`This conversation has already ended.`,"failed.target":`This team or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`My teams`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for your teams.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Team`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>M(()=>import(`./inbox-de.js`),[],import.meta.url)})
+var Q=e({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under My teams.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,"select.group":`Select`,"select.waiting":`Select all who wait`,"select.group.label":`Select the group {group}`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,reply:`Reply`,"reply.title":{one:`Reply to {count} conversation`,other:`Reply to {count} conversations`},"reply.send":{one:`Send {count} reply`,other:`Send {count} replies`},"reply.what":`What to send`,"reply.typed":`Write a reply`,"reply.find":`Find a response or macro`,"reply.audience":{one:`{language}: {count} customer`,other:`{language}: {count} customers`},"reply.services":`This goes to customers of several services: {services}.`,"reply.unknown":`Unknown language`,"reply.empty":`Leave empty to skip these customers`,"reply.untranslated":`No translation`,"reply.default":`Default text`,"snooze.title":{one:`Snooze {count} conversation`,other:`Snooze {count} conversations`},"run.others":{one:`{count} live or ended conversation is left out.`,other:`{count} live or ended conversations are left out.`},"run.excess":`This takes the first {max}. The rest ({count}) stay selected.`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. You can undo it for email and messages, but not for live chats.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"results.stop":`Stop`,"done.replied":`Replied`,"done.snoozed":`Snoozed until {due}`,"failed.response":`This response no longer exists.`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.unread":`Skipped: the customer has written again`,"failed.woken":`This conversation is no longer snoozed.`,"failed.live":`Skipped: answer this live chat on its own`,"failed.ended":`This conversation has already ended.`,"failed.target":`This team or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`My teams`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for your teams.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Team`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>M(()=>import(`./inbox-de.js`),[],import.meta.url)})
 ;function nf(e,{consult:t,mode:n,agent:r}){let i=e.facts.value.consults.some(e=>!e.agent&&`agent`in e.target&&e.target.agent===r)
 ,a=(e,t)=>({name:e,label:K(`colleague.${e}Whom`,{name:U(r)}),run:t})
 ;return[...n===`consult`&&!i?[a(`conference`,()=>e.request({op:`consult`,agent:r,mode:`conference`}))]:[],a(`transfer`,()=>e.request({op:`transfer`,agent:r})),a(`remove`,()=>e.request({op:`end_consult`,consult:t}))]}
@@ -408,51 +408,52 @@ function a_({one:e,thread:t}){let n=n_(e)
 ;return r.value?.length?G(`nav`,{class:`thread row`,"aria-label":K(`thread.title`),children:[G(`span`,{class:`small-text soft`,children:K(`thread.title`)}),r.value.map(t=>G(H,{bare:!0,small:!0,"aria-current":e.past.value?.session===t.session?`true`:void 0,onClick:()=>e.past.value=t,children:[me(t.started),` `,_r(t.started)]},t.session))]}):null}
 var o_={session:``,seq:0,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
 ,s_=({status:e})=>e===`active`||e===`wrap_up`
-;function c_({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
-var l_=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
-,u_=({at:e,inbox:t})=>t?.last_activity??e
-;function d_({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
+,c_=({status:e,readable:t,channel:n,service:r})=>e===`waiting`&&t&&!n&&!!j(r)?.inbox
+;function l_({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
+var u_=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
+,d_=({at:e,inbox:t})=>t?.last_activity??e
+;function f_({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
 ;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({...o_,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
-function f_(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
+function p_(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
 ,s=e.ended?e.state===`closed`?`closed`:`wrap_up`:e.parked?`parked`:`open`
 ,c=e.inbox?e.inbox.assignee:e.last_agent??e.agents.at(-1)??null
 ;return{...o_,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
-var p_=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
-,m_=e=>Object.fromEntries(p_.flatMap(t=>e[t]?[[t,e[t]]]:[]))
-,h_=e=>[...p_,`text`].some(t=>e[t])
-,g_=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
-,__=e=>[...new Map(e.map(e=>[e.session,e])).values()]
-,e1=({tags:e,priority_tag:t})=>[...new Set(t?[t,...e]:e)]
-,t1=({status:e,priority:t=0})=>e===`parked`||e===`follow_up`?0:t
-,n1=3e5
-;function r1({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
-;return G(`li`,{class:`listed`,children:[G(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...da({open:t},()=>e.choose(t)),children:[G(`span`,{class:`portrait`,children:[G(_t,{name:n,class:uc(n),.../^\p{L}/u.test(n)?{}:{icon:tt}}),G(is,{channel:r??void 0})]}),G(`span`,{class:`name`,children:[G(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?G(i1,{...o}):G(`span`,{class:`time`,children:s}),c]}),G(`label`,{class:`select`,children:G(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
-function i1({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
-,i=n?1:(Z.value-r)/(t?Date.parse(t)-r:n1)
+var m_=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
+,h_=e=>Object.fromEntries(m_.flatMap(t=>e[t]?[[t,e[t]]]:[]))
+,g_=e=>[...m_,`text`].some(t=>e[t])
+,__=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
+,e1=e=>[...new Map(e.map(e=>[e.session,e])).values()]
+,t1=({tags:e,priority_tag:t})=>[...new Set(t?[t,...e]:e)]
+,n1=({status:e,priority:t=0})=>e===`parked`||e===`follow_up`?0:t
+,r1=3e5
+;function i1({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
+;return G(`li`,{class:`listed`,children:[G(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...da({open:t},()=>e.choose(t)),children:[G(`span`,{class:`portrait`,children:[G(_t,{name:n,class:uc(n),.../^\p{L}/u.test(n)?{}:{icon:tt}}),G(is,{channel:r??void 0})]}),G(`span`,{class:`name`,children:[G(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?G(a1,{...o}):G(`span`,{class:`time`,children:s}),c]}),G(`label`,{class:`select`,children:G(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
+function a1({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
+,i=n?1:(Z.value-r)/(t?Date.parse(t)-r:r1)
 ,a=i>=1?`hot`:i>=2/3?`warm`:``
 ;return G(V,{children:[G(`span`,{class:`time wait ${a}`,children:er(et(e))}),G(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
-var a1=3
-,o1=({agent:e,workbin:t})=>e?ra(e):t?ma(t):``
-;function s1({session:e,readable:t,status:n,preview:r}){let i=a(null)
+var o1=3
+,s1=({agent:e,workbin:t})=>e?ra(e):t?ma(t):``
+;function c1({session:e,readable:t,status:n,preview:r}){let i=a(null)
 ,o=t&&!r&&(n!==`follow_up`||E.value||pe())
 ;return R(()=>{let t=o
 ;return as(e,()=>t).then(e=>{t&&(i.value=e),t&&e?.isSample&&(mo.value=!0)
 }),()=>{t=!1
 }},[e,o,n===`unassigned`,eo.value]),i.value}
-function c1({desk:e,entry:t,found:n}){let{session:r,status:i,queue:a,channel:o,preview:s,overdue:c}=t
-,l=s1(t)
+function l1({desk:e,entry:t,found:n}){let{session:r,status:i,queue:a,channel:o,preview:s,overdue:c}=t
+,l=c1(t)
 ,u=t.subject||l?.subject
-,d=l_(t)
-,f=c_(t,e.agent)
+,d=u_(t)
+,f=l_(t,e.agent)
 ,p=e.chosen.value!==r&&e.store.get(`session.${r}.draft.all`)
-,m=e1(t)
+,m=t1(t)
 ,h=n?.result||t.inbox?.with_bot&&Q(`withBot`)||(n||i===`wrap_up`)&&Q(`status.${i}`)
-;return G(r1,{desk:e,session:r,name:q(oc(t.nick)||oc(l?.nick)||n?.alias,r),channel:o,class:`${f?`unread`:``} ${n?`hit`:``}`,wait:d?{since:d,due:t.inbox?.reply_by,isOverdue:c}:null,time:G(`time`,{dateTime:u_(t),children:n?.time??la(u_(t))}),badges:G(V,{children:[t.mentioned?G(`span`,{class:`count mention`,children:Q(`mentioned`)}):f&&G(`span`,{class:`dot on`,children:G(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&G(`span`,{class:`overdue`,children:K(`followUp.undelivered`)}),t.action_unknown&&G(`span`,{class:`overdue`,children:K(`followUp.action`)}),c&&G(`span`,{class:`overdue`,children:K(`line.overdue`)})]}),children:[u&&G(`span`,{class:`last subject cut`,dir:`auto`,children:u}),n?.snippets||t.readable&&G(`span`,{class:`last opening cut`,dir:`auto`,children:[p?G(`b`,{class:`draft`,children:[K(`line.draft`),` `]}):s?.from_customer===!1&&G(nn,{size:`small`}),p||s?.from_customer===!1?us(p||(s?.text??``)):(s??l)?.text]}),G(`span`,{class:`details`,children:[G(ts,{channel:o??void 0,bare:!0}),G(`span`,{class:`cut`,children:a?O(a):v(t.service)}),m.slice(0,a1).map(e=>G(`span`,{class:`chip cut ${e===t.priority_tag?`priority`:uc(e)}`,children:rt(e)},e)),m.length>a1&&G(`span`,{title:m.map(rt).join(`, `),children:[`+`,m.length-a1]}),G(`span`,{class:`cut end`,children:[h,($.value!==`mine`||t.agent!==e.agent)&&o1(t)].filter(Boolean).join(` · `)})]})]})}
-var l1=`finish`
-,u1=`finish-menu`
-;function d1({one:e}){return G(`span`,{class:`own complete`,children:[G(H,{small:!0,icon:he,"aria-label":K(`finish.go`),disabled:e.isPending(`conclude`),onClick:f1,children:G(`span`,{class:`word`,children:K(`finish.go`)})}),G(d,{id:u1,label:K(`finish.long`),icon:L,form:!0,children:G(p1,{one:e})})]})}
-var f1=()=>document.querySelector(`#${l1}`)?.requestSubmit()
-;function p1({one:e}){let{service:t,disposition:n,phase:r}=e.facts.value
+;return G(i1,{desk:e,session:r,name:q(oc(t.nick)||oc(l?.nick)||n?.alias,r),channel:o,class:`${f?`unread`:``} ${n?`hit`:``}`,wait:d?{since:d,due:t.inbox?.reply_by,isOverdue:c}:null,time:G(`time`,{dateTime:d_(t),children:n?.time??la(d_(t))}),badges:G(V,{children:[t.mentioned?G(`span`,{class:`count mention`,children:Q(`mentioned`)}):f&&G(`span`,{class:`dot on`,children:G(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&G(`span`,{class:`overdue`,children:K(`followUp.undelivered`)}),t.action_unknown&&G(`span`,{class:`overdue`,children:K(`followUp.action`)}),c&&G(`span`,{class:`overdue`,children:K(`line.overdue`)})]}),children:[u&&G(`span`,{class:`last subject cut`,dir:`auto`,children:u}),n?.snippets||t.readable&&G(`span`,{class:`last opening cut`,dir:`auto`,children:[p?G(`b`,{class:`draft`,children:[K(`line.draft`),` `]}):s?.from_customer===!1&&G(nn,{size:`small`}),p||s?.from_customer===!1?us(p||(s?.text??``)):(s??l)?.text]}),G(`span`,{class:`details`,children:[G(ts,{channel:o??void 0,bare:!0}),G(`span`,{class:`cut`,children:a?O(a):v(t.service)}),m.slice(0,o1).map(e=>G(`span`,{class:`chip cut ${e===t.priority_tag?`priority`:uc(e)}`,children:rt(e)},e)),m.length>o1&&G(`span`,{title:m.map(rt).join(`, `),children:[`+`,m.length-o1]}),G(`span`,{class:`cut end`,children:[h,($.value!==`mine`||t.agent!==e.agent)&&s1(t)].filter(Boolean).join(` · `)})]})]})}
+var u1=`finish`
+,d1=`finish-menu`
+;function f1({one:e}){return G(`span`,{class:`own complete`,children:[G(H,{small:!0,icon:he,"aria-label":K(`finish.go`),disabled:e.isPending(`conclude`),onClick:p1,children:G(`span`,{class:`word`,children:K(`finish.go`)})}),G(d,{id:d1,label:K(`finish.long`),icon:L,form:!0,children:G(m1,{one:e})})]})}
+var p1=()=>document.querySelector(`#${u1}`)?.requestSubmit()
+;function m1({one:e}){let{service:t,disposition:n,phase:r}=e.facts.value
 ,i=a(``)
 ,o=function(e){return(h.value?.services.find(t=>t.service===e)?.dispositions??[]).map(e=>({value:e,label:A(e)}))}(t)
 ,s=e.draft(`result`)
@@ -466,82 +467,82 @@ return}let a=r?.value??n
 ,s=String(new FormData(t).get(`note`)??``).trim()
 ;e.complete({...a?{disposition:a}:{},...s?{note:s}:{}})
 }
-;return G(`form`,{id:l1,class:`conclude`,onSubmit:e=>{e.preventDefault(),d(e.currentTarget)
+;return G(`form`,{id:u1,class:`conclude`,onSubmit:e=>{e.preventDefault(),d(e.currentTarget)
 },children:[G(it,{name:`disposition`,label:K(`finish.result`),choices:o,text:s.value,hint:n&&A(n),onText:e=>{s.value=e,i.value=``
 },trouble:i.value}),G(pa,{label:K(`finish.note`),name:`note`,lines:2,value:c.value,onInput:({currentTarget:e})=>c.value=e.value}),e.hasModel&&G(lf,{session:e.session,note:c,isAutomatic:r===`wrap-up`}),G(H,{type:`submit`,primary:!0,icon:he,disabled:l,children:[l?de(`talk.sending`):K(`finish.go`),` `,G(`kbd`,{children:Y(`finish`)})]}),j(t)?.inbox&&G(`div`,{class:`row`,children:[G(H,{bare:!0,small:!0,disabled:l,popovertarget:`finish-menu`,onClick:()=>e.complete({dismiss:!0}),children:K(`finish.noReply`)}),G(H,{bare:!0,small:!0,icon:u,disabled:l,popovertarget:`finish-menu`,onClick:()=>e.complete({spam:!0}),children:K(`finish.spam`)})]})]})}
-function m1({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
-;return n===`taking`?G(`p`,{class:`done`,children:K(`done.taking`,{name:T(t.name)})}):n===`wrap-up`&&i===`all`&&!a?G(`div`,{class:`done wrap-up`,children:[G(e0,{one:t}),G(`p`,{children:K(`done.file`)}),G(p1,{one:t})]}):s?G(n0,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:G(H,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?G(V,{children:[G(ip,{desk:e,one:t}),G(_1,{desk:e,one:t})]}):o?G(V,{children:[G(e0,{one:t}),G(t0,{desk:e,one:t})]}):null}
-function h1({model:e}){let t=e.events.value.findLast(({type:e})=>e===`delivery_recorded`)
+function h1({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
+;return n===`taking`?G(`p`,{class:`done`,children:K(`done.taking`,{name:T(t.name)})}):n===`wrap-up`&&i===`all`&&!a?G(`div`,{class:`done wrap-up`,children:[G(t0,{one:t}),G(`p`,{children:K(`done.file`)}),G(m1,{one:t})]}):s?G(r0,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:G(H,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?G(V,{children:[G(ip,{desk:e,one:t}),G(e0,{desk:e,one:t})]}):o?G(V,{children:[G(t0,{one:t}),G(n0,{desk:e,one:t})]}):null}
+function g1({model:e}){let t=e.events.value.findLast(({type:e})=>e===`delivery_recorded`)
 ;return t?.type===`delivery_recorded`&&t.outcome===`retrying`}
-var g1=e=>!e.written(`all`).isEmpty&&!e.isSending.value
-;function _1({desk:e,one:t}){let n={session:t.session}
+var _1=e=>!e.written(`all`).isEmpty&&!e.isSending.value
+;function e0({desk:e,one:t}){let n={session:t.session}
 ,{disposition:r,phase:i,mergedInto:o}=t.facts.value
 ,{error:s,run:c}=mi()
 ,l=a(null)
 ,u=ha(()=>e.board.value?.follow_ups).value
 ,d=F(!1)
-;d.current||=g1(t);
+;d.current||=_1(t);
 let f=i===`reading`||$.value===`follow_up`||d.current
 ,{data:p,problem:m}=ti(async()=>f?N(`GET /v1/follow-ups/{session}`,{path:n}):null,`${f}`,`${u} ${t.model.events.value.length}`)
-;if(p.value&&p.value.entry.reason!==`action`)return G(rp,{desk:e,one:t,title:K(`followUp.${h1(t)?`delayed`:p.value.entry.reason}`),reach:m.value?void 0:p.value.reach,problem:m.value?.details,onClose:()=>e.choose(null)});if(o)return G(n0,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&G(H,{onClick:()=>e.choose(o),children:Q(`merge.open`)})});if(l.value)return G(rp,{desk:e,one:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let h=async()=>l.value=await N(`GET /v1/records/{session}/reach`,{path:n})
-;return G(V,{children:[G(e0,{one:t}),G(n0,{desk:e,one:t,text:r?K(`done.as`,{result:T(A(r))}):K(`done.done`),children:[!e.only&&!dc(t.model.events.value)&&G(H,{onClick:()=>void c(h),children:Q(`reopen`)}),G(dt,{text:s.value})]})]})}
-function e0({one:e}){if(!g1(e))return null;let t=e.written(`all`)
+;if(p.value&&p.value.entry.reason!==`action`)return G(rp,{desk:e,one:t,title:K(`followUp.${g1(t)?`delayed`:p.value.entry.reason}`),reach:m.value?void 0:p.value.reach,problem:m.value?.details,onClose:()=>e.choose(null)});if(o)return G(r0,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&G(H,{onClick:()=>e.choose(o),children:Q(`merge.open`)})});if(l.value)return G(rp,{desk:e,one:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let h=async()=>l.value=await N(`GET /v1/records/{session}/reach`,{path:n})
+;return G(V,{children:[G(t0,{one:t}),G(r0,{desk:e,one:t,text:r?K(`done.as`,{result:T(A(r))}):K(`done.done`),children:[!e.only&&!dc(t.model.events.value)&&G(H,{onClick:()=>void c(h),children:Q(`reopen`)}),G(dt,{text:s.value})]})]})}
+function t0({one:e}){if(!_1(e))return null;let t=e.written(`all`)
 ,n=()=>{t.clear(),ar()
 }
 ;return G(`div`,{class:`done row unsent`,role:`status`,children:[G(`div`,{class:`grow`,children:[G(`b`,{children:K(`done.unsent`)}),G(hs,{text:[t.text.value,...t.files.map(({name:e})=>e)].join(`
 `),markdown:!0})]}),G(H,{onClick:n,children:de(`talk.throwAway`)})]})}
-function t0({desk:e,one:t}){let{session:n}=t
+function n0({desk:e,one:t}){let{session:n}=t
 ,{parked:r,assigned:i,queue:a,phase:o}=t.facts.value
 ,s=ti(()=>N(`GET /v1/inbox/{session}`,{path:{session:n}}),n,`${r?.seq} ${i} ${a}`).data.value
-,c=s&&[Q(`status.${s.status}`),o1(s)].filter(Boolean).join(` · `)
+,c=s&&[Q(`status.${s.status}`),s1(s)].filter(Boolean).join(` · `)
 ,l=!!r||s?.status===`parked`
 ,u=E.value&&!e.only&&(o===`reading`||$.value!==`mine`)
 ,d=l||u||s?.status===`waiting`&&rm(s)
 ,f=ie(`inbox`,`watch`,e.isServing)
-;return G(n0,{desk:e,one:t,text:r?K(`done.parked`,{due:la(r.due)}):c??``,children:[u&&G(V,{children:[G(H,{bare:!0,title:K(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:K(`done.why`)}),G(`a`,{class:`button`,...f,href:`${f.href}?monitor=${n}`,children:K(`done.coach`)})]}),d&&G(H,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?K(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
-function n0({desk:e,one:t,text:n,children:r}){let i=F(null)
+;return G(r0,{desk:e,one:t,text:r?K(`done.parked`,{due:la(r.due)}):c??``,children:[u&&G(V,{children:[G(H,{bare:!0,title:K(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:K(`done.why`)}),G(`a`,{class:`button`,...f,href:`${f.href}?monitor=${n}`,children:K(`done.coach`)})]}),d&&G(H,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?K(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
+function r0({desk:e,one:t,text:n,children:r}){let i=F(null)
 ,a=t.facts.value.phase===`done`
 ;return R(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
-},[]),G(`div`,{ref:i,class:`done row`,children:[G(`span`,{class:`grow`,children:n}),a&&G(r0,{desk:e,one:t,primary:!0}),a&&G(H,{onClick:()=>e.close(t.session),children:K(`done.close`)}),r]})}
-function r0({desk:e,one:t,primary:n=!1}){let r=e.conversations.value.get(e.order.value.waiting[0]??``)
+},[]),G(`div`,{ref:i,class:`done row`,children:[G(`span`,{class:`grow`,children:n}),a&&G(i0,{desk:e,one:t,primary:!0}),a&&G(H,{onClick:()=>e.close(t.session),children:K(`done.close`)}),r]})}
+function i0({desk:e,one:t,primary:n=!1}){let r=e.conversations.value.get(e.order.value.waiting[0]??``)
 ,i=e.lists.listed.value.filter(({session:e,status:n})=>e!==t.session&&n===`open`)
 ,a=i.find(({session:t})=>t===e.lists.near(1))??i[0]
 ,o=r??(a&&{session:a.session,name:q(a.nick,a.session)})
 ;return!o||e.only?null:G(H,{primary:n,small:!n,class:`next`,onClick:()=>e.choose(o.session),children:G(`span`,{class:`cut`,children:K(`done.next`,{name:T(o.name)})})})}
-var i0=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:ac(e,t);case`joined`:return e.party.role===`customer`?null:ac(e,t);case`concluded`:return e.agent===di.value?.agent?null:ac(e,t);case`disposition`:return ac({...e,code:A(e.code)},t);default:return ac(e,t)}}
-,a0=36e5
-,o0=8
-,s0=720*a0
-;function c0(e){let t=new Date(e+2*a0-1).setMinutes(0,0,0)
+var a0=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:ac(e,t);case`joined`:return e.party.role===`customer`?null:ac(e,t);case`concluded`:return e.agent===di.value?.agent?null:ac(e,t);case`disposition`:return ac({...e,code:A(e.code)},t);default:return ac(e,t)}}
+,o0=36e5
+,s0=8
+,c0=720*o0
+;function l0(e){let t=new Date(e+2*o0-1).setMinutes(0,0,0)
 ,n=t=>{let n=new Date(e)
-;return n.setDate(n.getDate()+t),n.setHours(o0,0,0,0)}
+;return n.setDate(n.getDate()+t),n.setHours(s0,0,0,0)}
 ,r=(8-new Date(e).getDay())%7
 ;return[t,n(1),n(r>1?r:r+7)]}
-var l0=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
-;function u0({one:e}){return G(d,{label:K(`park.go`),icon:lr,worded:!0,children:[G(`p`,{class:`small-text soft`,children:K(`park.hint`)}),c0(Z.value).map((t,n)=>G(H,{bare:!0,disabled:e.isPending(`park`),"aria-label":K(`park.until`,{due:la(t,Z.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:la(t,Z.value)},n)),G(H,{bare:!0,icon:g,onClick:()=>e.dialog.value=`park`,children:K(`park.options`)})]})}
-var d0=`customer.language`
-,f0=`system.reference`
-,p0=e=>e.data[`customer.language`]||m0(e)
-,m0=({data:e,contact:t})=>t.language||e[`system.language`]||e[`system.locale`]||``
-,h0=({identity:e,link:t})=>e!==``||!!t?.verified
-,g0=e=>h.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
-;function _0({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(m).includes(m(t)))
+var u0=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
+;function d0({one:e}){return G(d,{label:K(`park.go`),icon:lr,worded:!0,children:[G(`p`,{class:`small-text soft`,children:K(`park.hint`)}),l0(Z.value).map((t,n)=>G(H,{bare:!0,disabled:e.isPending(`park`),"aria-label":K(`park.until`,{due:la(t,Z.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:la(t,Z.value)},n)),G(H,{bare:!0,icon:g,onClick:()=>e.dialog.value=`park`,children:K(`park.options`)})]})}
+var f0=`customer.language`
+,p0=`system.reference`
+,m0=e=>e.data[`customer.language`]||h0(e)
+,h0=({data:e,contact:t})=>t.language||e[`system.language`]||e[`system.locale`]||``
+,g0=({identity:e,link:t})=>e!==``||!!t?.verified
+,_0=e=>h.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
+;function ev({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(m).includes(m(t)))
 ;return t&&!r?t:e}
-var ev=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
-;function tv(e,t){let n=ev(e).map(m).flatMap(e=>{let n=t=>t!==``&&e.startsWith(m(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(m(t).length))
-;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,_0(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
+var tv=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
+;function nv(e,t){let n=tv(e).map(m).flatMap(e=>{let n=t=>t!==``&&e.startsWith(m(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(m(t).length))
+;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,ev(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
 ;return[...new Set(n)]}
-var nv={mentions:20,words:5}
-,rv=(e,t)=>ev(e).slice(0,nv.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,nv.words)??[]
+var rv={mentions:20,words:5}
+,iv=(e,t)=>tv(e).slice(0,rv.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,rv.words)??[]
 ,r=n.map((e,t)=>n.slice(0,t+1).join(` `))
 ;return r.filter((e,n)=>r.slice(0,n).every(t))})
-,iv=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
-,av=`agent `
-,ov=`queue `
-,sv=`step `
-,cv=e=>(j(e)?.steps??[]).map(({step:e,title:t})=>({value:sv+e,label:t,group:K(`transfer.step`)}))
-,lv=`transfer`
-;function uv({one:e}){let t=a(``)
+,av=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
+,ov=`agent `
+,sv=`queue `
+,cv=`step `
+,lv=e=>(j(e)?.steps??[]).map(({step:e,title:t})=>({value:cv+e,label:t,group:K(`transfer.step`)}))
+,uv=`transfer`
+;function dv({one:e}){let t=a(``)
 ,n=a(``)
 ,r=e.draft(`transfer`)
 ,i=a(!0)
@@ -549,42 +550,42 @@ var nv={mentions:20,words:5}
 ,s=ai(t.value,o.value)
 ,c=sm(h.value,di.value?.agent)
 ,l=e=>c.filter(({value:t})=>t.startsWith(e))
-,u=[...l(ov),...cv(e.facts.value.service),...l(av)]
-,f=u.some(({value:e})=>e.startsWith(sv))
+,u=[...l(sv),...lv(e.facts.value.service),...l(ov)]
+,f=u.some(({value:e})=>e.startsWith(cv))
 ,p=a=>{let o=new FormData(a)
 ,s=String(o.get(`target`)??``).trim()
 ,c=sa(u,s)??u.find(({value:e})=>e.slice(6).toLowerCase()===s.toLowerCase())
 ;if(!c){let e=u.map(({label:e})=>T(e)).slice(0,8)
 ;n.value=K(`transfer.unknown`,{name:T(s),names:e.join(`, `)});
-return}let l=function(e,t){return e.startsWith(sv)?{step:e.slice(5),return:t}:e.startsWith(av)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
+return}let l=function(e,t){return e.startsWith(cv)?{step:e.slice(5),return:t}:e.startsWith(ov)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
 ;e.forget(`transfer`),r.value.trim()&&e.model.thread.post({op:`note`,text:r.value.trim()}),e.model.thread.post({op:`transfer`,...l}),r.value=``,t.value=``,n.value=``,a.closest(`[popover]`)?.hidePopover()
 }
-;return G(d,{id:lv,label:K(`transfer.go`),icon:dn,worded:!0,form:!0,onToggle:e=>{o.value=e,e||([t.value,n.value]=[``,``])
+;return G(d,{id:uv,label:K(`transfer.go`),icon:dn,worded:!0,form:!0,onToggle:e=>{o.value=e,e||([t.value,n.value]=[``,``])
 },children:G(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),p(e.currentTarget)
 },children:[G(it,{name:`target`,label:K(f?`transfer.toOrStep`:`transfer.to`),empty:s,choices:u,text:t.value,onText:e=>{t.value=e,n.value=``
-},trouble:n.value}),G(`p`,{class:`availability`,role:`status`,children:sa(c,t.value)?.warning}),sa(u,t.value)?.value.startsWith(sv)&&G(`label`,{class:`row`,children:[G(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),K(`transfer.return`)]}),G(pa,{label:K(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&o.value&&G(lf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),G(H,{type:`submit`,primary:!0,children:K(`transfer.go`)})]})})}
-var dv=30
-;function fv({inbox:e,unit:t,service:n},r){let i=e?.assignee
+},trouble:n.value}),G(`p`,{class:`availability`,role:`status`,children:sa(c,t.value)?.warning}),sa(u,t.value)?.value.startsWith(cv)&&G(`label`,{class:`row`,children:[G(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),K(`transfer.return`)]}),G(pa,{label:K(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&o.value&&G(lf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),G(H,{type:`submit`,primary:!0,children:K(`transfer.go`)})]})})}
+var fv=30
+;function pv({inbox:e,unit:t,service:n},r){let i=e?.assignee
 ,a=(e,t,n,r)=>({value:e,label:t,status:n,request:r})
-,o=h.value&&{...h.value,agents:g0(t),queues:h.value.queues.filter(e=>e.unit===t)}
+,o=h.value&&{...h.value,agents:_0(t),queues:h.value.queues.filter(e=>e.unit===t)}
 ;return[...i===r?[]:[a(r,K(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...sm(o).filter(({target:e})=>`queue`in e||e.agent!==r&&e.agent!==i).map(({target:e,label:t,status:n})=>a(`agent`in e?e.agent:e.queue,t,n,{op:`transfer`,...e})),...(j(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,K(`transfer.step`),{op:`transfer`,step:e}))]}
-function pv({one:e,me:t}){let n=a(``)
+function mv({one:e,me:t}){let n=a(``)
 ,r=a(!1)
 ,i=ai(n.value,r.value,e.facts.value.unit)
 ,o=e.facts.value.inbox?.assignee
-,c=fv(e.facts.value,t)
-,l=s(c,n.value).slice(0,dv)
-;return G(d,{id:lv,class:`assign`,label:K(`assign.title`),text:o?U(o):K(`assign.go`),icon:tt,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
+,c=pv(e.facts.value,t)
+,l=s(c,n.value).slice(0,fv)
+;return G(d,{id:uv,class:`assign`,label:K(`assign.title`),text:o?U(o):K(`assign.go`),icon:tt,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
 },children:[G(`input`,{class:`field`,"aria-label":K(`assign.find`),placeholder:K(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=s(c,t.currentTarget.value)
-;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),fe(lv),e.request(n.request))
+;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),fe(uv),e.request(n.request))
 }}),l.map(({label:t,status:n,request:r})=>G(H,{bare:!0,onClick:()=>e.request(r),children:[G(`bdi`,{class:`cut`,children:t}),` `,G(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),l.length===0&&G(`p`,{class:`soft`,children:i})]})}
-function mv({one:e,isServing:t}){return G(d,{label:K(`more.title`),icon:gt,children:[t&&G(H,{bare:!0,onClick:()=>e.close(),children:K(`more.close`)}),G(H,{bare:!0,onClick:()=>e.leave(),children:K(t?`more.leave`:`more.leaveCoaching`)})]})}
-function hv({desk:e}){let t=e.order.value.waiting.length
+function hv({one:e,isServing:t}){return G(d,{label:K(`more.title`),icon:gt,children:[t&&G(H,{bare:!0,onClick:()=>e.close(),children:K(`more.close`)}),G(H,{bare:!0,onClick:()=>e.leave(),children:K(t?`more.leave`:`more.leaveCoaching`)})]})}
+function gv({desk:e}){let t=e.order.value.waiting.length
 ;return e.only?null:G(H,{bare:!0,small:!0,class:`back`,"aria-label":K(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[G(rn,{class:`back-arrow`}),t||``]})}
-var gv=e=>ss(e.model).value.isEmail&&!!e.facts.value.data[`customer.subject`]
-;function _v({one:e}){let t=e.facts.value.data[f0]
+var _v=e=>ss(e.model).value.isEmail&&!!e.facts.value.data[`customer.subject`]
+;function ey({one:e}){let t=e.facts.value.data[p0]
 ;return t?G(`bdi`,{class:`reference soft`,title:K(`sheet.reference`),children:t}):null}
-function ey({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,isClosed:o,data:s}=t.facts.value
+function ty({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,isClosed:o,data:s}=t.facts.value
 ,c=X(t.facts.value)
 ,{value:l}=t.model.events
 ,d=B(()=>s[`customer.subject`]||go(l).text,[l])
@@ -592,32 +593,32 @@ function ey({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,isClosed:
 ,p={name:``,identifiers:[],channel:co(l),forward:{model:t.model,subject:s[`customer.subject`]??``,through:t.through}}
 ,m=F(null)
 ;return R(()=>{gp()&&!e.only&&!document.activeElement?.offsetParent&&m.current?.focus()
-},[t]),G(`header`,{children:[G(hv,{desk:e}),G(`div`,{class:`grow`,children:[G(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:m,children:t.name}),!gv(t)&&G(`p`,{class:`topic cut`,dir:`auto`,title:d,children:d})]}),gv(t)&&G(`div`,{class:`subject`,children:[G(`p`,{class:`topic grow`,dir:`auto`,title:d,children:d}),G(_v,{one:t})]}),G(`div`,{class:`actions`,children:[c&&!a&&G(H,{bare:!0,small:!0,icon:ci,iconLabel:K(`invite.go`),title:K(`invite.long`),onClick:()=>t.dialog.value=`invite`}),c&&io(h.value?.channels,p).length>0&&G(H,{bare:!0,small:!0,icon:re,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=p}),c&&a&&!f&&ca(p.channel)?.kind===`email`&&G(H,{bare:!0,small:!0,icon:tn,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),c&&a&&G(pv,{one:t,me:e.agent}),!a&&(c||r===`reading`&&!o&&E.value)&&G(uv,{one:t}),t.canPark&&G(u0,{one:t}),c&&a&&G(H,{bare:!0,small:!0,icon:u,"aria-label":K(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),c&&G(d1,{one:t}),r===`open`&&i&&G(H,{small:!0,onClick:()=>t.leave(),children:K(`colleague.leave.${i}`)}),r===`open`&&!i&&!a&&G(mv,{one:t,isServing:c})]}),G(H,{small:!0,class:`fold`,icon:_e,iconLabel:K(`person.title`),onClick:n})]})}
-function ty({one:e,past:t}){return G(V,{children:[G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`past.title`,{service:v(t.service),day:l(t.started)})}),G(H,{small:!0,onClick:()=>e.past.value=null,children:K(`past.back`)})]}),G(ny,{session:t.session,through:e.through},t.session)]})}
-function ny({session:e,through:t}){let n=a(null)
+},[t]),G(`header`,{children:[G(gv,{desk:e}),G(`div`,{class:`grow`,children:[G(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:m,children:t.name}),!_v(t)&&G(`p`,{class:`topic cut`,dir:`auto`,title:d,children:d})]}),_v(t)&&G(`div`,{class:`subject`,children:[G(`p`,{class:`topic grow`,dir:`auto`,title:d,children:d}),G(ey,{one:t})]}),G(`div`,{class:`actions`,children:[c&&!a&&G(H,{bare:!0,small:!0,icon:ci,iconLabel:K(`invite.go`),title:K(`invite.long`),onClick:()=>t.dialog.value=`invite`}),c&&io(h.value?.channels,p).length>0&&G(H,{bare:!0,small:!0,icon:re,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=p}),c&&a&&!f&&ca(p.channel)?.kind===`email`&&G(H,{bare:!0,small:!0,icon:tn,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),c&&a&&G(mv,{one:t,me:e.agent}),!a&&(c||r===`reading`&&!o&&E.value)&&G(dv,{one:t}),t.canPark&&G(d0,{one:t}),c&&a&&G(H,{bare:!0,small:!0,icon:u,"aria-label":K(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),c&&G(f1,{one:t}),r===`open`&&i&&G(H,{small:!0,onClick:()=>t.leave(),children:K(`colleague.leave.${i}`)}),r===`open`&&!i&&!a&&G(hv,{one:t,isServing:c})]}),G(H,{small:!0,class:`fold`,icon:_e,iconLabel:K(`person.title`),onClick:n})]})}
+function ny({one:e,past:t}){return G(V,{children:[G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`past.title`,{service:v(t.service),day:l(t.started)})}),G(H,{small:!0,onClick:()=>e.past.value=null,children:K(`past.back`)})]}),G(ry,{session:t.session,through:e.through},t.session)]})}
+function ry({session:e,through:t}){let n=a(null)
 ,r=a(``)
-;return R(()=>(cc(e,t).then(e=>n.value=e,e=>r.value=e instanceof dr?z(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?G(fo,{model:n.value,describe:i0,through:t}):G(`p`,{class:`roll waits`,role:`status`,children:r.value||K(`past.loads`)})}
-var ry=5
-,iy=8e3
-;function ay({one:{model:e},me:t}){let n=e instanceof nt?Object.entries(e.composing.value):[]
-,r=new Set([...n.filter(([,e])=>Z.value-e<iy).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
+;return R(()=>(cc(e,t).then(e=>n.value=e,e=>r.value=e instanceof dr?z(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?G(fo,{model:n.value,describe:a0,through:t}):G(`p`,{class:`roll waits`,role:`status`,children:r.value||K(`past.loads`)})}
+var iy=5
+,ay=8e3
+;function oy({one:{model:e},me:t}){let n=e instanceof nt?Object.entries(e.composing.value):[]
+,r=new Set([...n.filter(([,e])=>Z.value-e<ay).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
 ;r.delete(t);
 let i=[...r].map(e=>T(U(e))).join(`, `)
 ;return G(`div`,{"aria-live":`polite`,children:i&&G(`p`,{class:`notice replying`,children:K(`sheet.replying`,{names:i,count:r.size})})})}
-function oy({shown:e,lines:t,isOpen:n}){let r=dh(e.value,t.value)
+function sy({shown:e,lines:t,isOpen:n}){let r=dh(e.value,t.value)
 ;return!r&&!n.value?null:G(`div`,{class:`beside`,children:[e.value&&r?G(ps,{content:r}):G(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":K(`choices.lines`),placeholder:K(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
 },onInput:({currentTarget:e})=>{t.value=e.value
 }}),G(H,{bare:!0,small:!0,iconLabel:K(`choices.drop`),icon:k,onClick:()=>{e.value=``,t.value=``,n.value=!1
 }})]})}
-function sy({one:e}){let t=e.written(`all`)
+function cy({one:e}){let t=e.written(`all`)
 ,{macro:n,steps:r}=t
 ;if(pi(()=>t.followText(),[t.text.value]),R(()=>void(n.steps.length&&po()),[JSON.stringify(n.steps)]),r.length===0)return null;let i=i=>{t.setMacro({...n,steps:r.filter(e=>e!==i)}),e.trouble.value=``
 }
 ;return G(`div`,{class:`tags macro`,role:`status`,children:[G(`span`,{class:`small-text soft`,children:_c(`macro.also`)}),r.map(t=>{let n=el(t)
 ;return G(`span`,{class:`chip ${nh(e,t)?`impossible`:``}`,children:[G(`span`,{class:`cut`,children:nh(e,t)?_c(`macro.impossible`,{step:n}):n}),G(`button`,{type:`button`,"aria-label":_c(`macro.drop`,{step:n}),disabled:e.isSending.value,onClick:()=>i(t),children:G(k,{size:`small`})})]},n)})]})}
-var cy=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
-,ly=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
-,uy=class{constructor(e,t=``){this.found=D(null),this.at=D(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
+var ly=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
+,uy=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
+,dy=class{constructor(e,t=``){this.found=D(null),this.at=D(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
 }
 look(e){e!==this.typed&&(this.typed=e,this.at.value=0,e===null?this.found.value=null:this.answer=this.ask(e))
 }
@@ -626,62 +627,62 @@ async ask(e){let{responses:t}=await N(`GET /v1/responses`,{query:{session:this.s
 ;e===this.typed&&(this.found.value=t)
 }
 }
-,dy=`responses`
-;function fy(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
-,c=B(()=>new uy(e,i),[e,i])
-,l=n?cy(a.value):null
+,fy=`responses`
+;function py(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
+,c=B(()=>new dy(e,i),[e,i])
+,l=n?ly(a.value):null
 ;R(()=>c.look(l),[c,l]);
 let u=B(()=>{let e=!1
 ,n=!1
-,i=async()=>{e=!0,c.look(cy(a.peek()));
+,i=async()=>{e=!0,c.look(ly(a.peek()));
 let i=await c.take()
-;i&&gi(()=>{a.value=ly(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:tl(i.effects),text:i.text})
+;i&&gi(()=>{a.value=uy(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:tl(i.effects),text:i.text})
 }),i&&n&&setTimeout(()=>document.getElementById(`write`)?.closest(`form`)?.requestSubmit()),e=!1,n=!1
 }
 ;return(t,r)=>{r&&e?n=!0:i()
 }},[c,a,o,s,n])
 ,d=c.found.value?.length??0
-,f=ct({id:dy,count:d,at:c.at,picks:ms,onPick:u,followsPointer:!0})
-;return{finder:c,list:f,onKey:e=>n&&cy(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
-var py=({effects:e})=>tl(e).map(el).join(` · `)
-;function my({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
-;return G(`div`,{class:`responses`,children:[G(`div`,{id:dy,role:`listbox`,"aria-label":K(`responses.title`),class:`found`,children:[e.map((e,n)=>G(`div`,{class:`response`,...t.option(n),children:[G(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),G(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&py(e)})]},e.name)),!e.length&&G(`p`,{class:`soft`,children:K(`responses.none`)})]}),a&&G(hy,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
-function hy({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
+,f=ct({id:fy,count:d,at:c.at,picks:ms,onPick:u,followsPointer:!0})
+;return{finder:c,list:f,onKey:e=>n&&ly(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
+var my=({effects:e})=>tl(e).map(el).join(` · `)
+;function hy({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
+;return G(`div`,{class:`responses`,children:[G(`div`,{id:fy,role:`listbox`,"aria-label":K(`responses.title`),class:`found`,children:[e.map((e,n)=>G(`div`,{class:`response`,...t.option(n),children:[G(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),G(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&my(e)})]},e.name)),!e.length&&G(`p`,{class:`soft`,children:K(`responses.none`)})]}),a&&G(gy,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
+function gy({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
 ,s=n?.capabilities&&ro(r,i,n.capabilities)
-;return G(`div`,{class:`preview`,children:[r&&G(`p`,{class:`small-text soft`,children:K(`responses.seen`,{name:t})}),r&&!s&&G(`div`,{class:`message mine last`,children:G(`div`,{class:`what`,children:[G(hs,{text:i?nc(r,i):r,markdown:!n||n.kind===`email`}),i&&G(ps,{content:i}),a&&G(gm,{name:a})]})}),n&&G(no,{channel:n,text:r,content:i,hasFile:!!a}),o&&G(`p`,{class:`small-text`,children:`${_c(`macro.also`)} ${py(e)}`}),G(`p`,{class:`small-text soft how`,children:[G(`kbd`,{children:`↑`}),` `,G(`kbd`,{children:`↓`}),` `,K(`commands.choose`),` `,G(`kbd`,{children:`Enter`}),` `,K(`responses.take`)]})]})}
-function gy({one:e,to:t,label:n,isOnly:r}){return G(`label`,{children:[G(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&G(o,{size:`small`}),G(`span`,{class:`cut`,children:n})]})}
-function _y(e,t,n=[]){let r=n.find(t=>nh(e,t))
+;return G(`div`,{class:`preview`,children:[r&&G(`p`,{class:`small-text soft`,children:K(`responses.seen`,{name:t})}),r&&!s&&G(`div`,{class:`message mine last`,children:G(`div`,{class:`what`,children:[G(hs,{text:i?nc(r,i):r,markdown:!n||n.kind===`email`}),i&&G(ps,{content:i}),a&&G(gm,{name:a})]})}),n&&G(no,{channel:n,text:r,content:i,hasFile:!!a}),o&&G(`p`,{class:`small-text`,children:`${_c(`macro.also`)} ${my(e)}`}),G(`p`,{class:`small-text soft how`,children:[G(`kbd`,{children:`↑`}),` `,G(`kbd`,{children:`↓`}),` `,K(`commands.choose`),` `,G(`kbd`,{children:`Enter`}),` `,K(`responses.take`)]})]})}
+function _y({one:e,to:t,label:n,isOnly:r}){return G(`label`,{children:[G(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&G(o,{size:`small`}),G(`span`,{class:`cut`,children:n})]})}
+function e2(e,t,n=[]){let r=n.find(t=>nh(e,t))
 ,[i]=t.files.flatMap((n,r)=>{let i=!t.deleted.includes(r)&&e.model.files?.check(n).error
 ;return i?`${T(n.name)}: ${z(i)}`:[]})
 ;return e.trouble.value=r?_c(`macro.blocked`,{step:el(r)}):i??``,e.trouble.value!==``}
-async function e2(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
+async function t2(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
 ,{steps:r,macro:i}=n
 ;n.text.value.trimEnd()!==t.text&&(n.text.value=t.text),n.setMacro({steps:r,text:t.text,undo:n.keyOf()?i.undo:function(e,t){let{tags:n,queue:r,inbox:i}=e.facts.value
 ,a={kind:`agent`,value:i?.assignee??e.agent}
 ;return t.flatMap(({kind:e,value:t})=>e===(n.includes(t)?`remove`:`add`)?[{kind:e===`add`?`remove`:`add`,value:t}]:e===`queue`&&i?[{kind:e,value:r},a]:e===`agent`&&i?[a]:[])}(e,r)});
 let a=t.next?[...r.filter(e=>!th(e)),{kind:t.next,value:``}]:r
-;if(_y(e,n,r.length?a:[]))return;let o=!n.isEmpty
+;if(e2(e,n,r.length?a:[]))return;let o=!n.isEmpty
 ,s=o&&t.channel?.kind===`email`
 ,c=[t.text.trim()||n.content.value||n.choices.value,n.file.value,...n.files]
-;if(!((s||c.filter(Boolean).length+(r.length&&a.length)>1)&&await t2(e,t,a)!==null)&&((s&&a.length?await t2(e,t,[]):null)??await n2(e,t,o))){for(let n
- of a)if(ah(e,n,t.after,o),!await i2(e,e.model.thread.outbox.at(-1)?.frame.id??``))return}}
-async function t2(e,t,n){let r=e.written(`all`)
+;if(!((s||c.filter(Boolean).length+(r.length&&a.length)>1)&&await n2(e,t,a)!==null)&&((s&&a.length?await n2(e,t,[]):null)??await r2(e,t,o))){for(let n
+ of a)if(ah(e,n,t.after,o),!await a2(e,e.model.thread.outbox.at(-1)?.frame.id??``))return}}
+async function n2(e,t,n){let r=e.written(`all`)
 ;e.isSending.value=!0;
-try{if(r.steps.length&&await po().then(()=>_y(e,r,n)))return!1;let i=await t_(e,t,n)
+try{if(r.steps.length&&await po().then(()=>e2(e,r,n)))return!1;let i=await t_(e,t,n)
 ;if(i!==null||!t.channel?.cc)return i;let a={[so]:r.copies(e.facts.value.data).cc.join(`, `)}
-;return await i2(e,e.model.thread.post({op:`data`,set:a}))&&null}finally{e.isSending.value=!1
+;return await a2(e,e.model.thread.post({op:`data`,set:a}))&&null}finally{e.isSending.value=!1
 }}
-async function n2(e,{channel:t,after:n},r){let[i,a]=[e.written(`all`),mg(e,n)]
+async function r2(e,{channel:t,after:n},r){let[i,a]=[e.written(`all`),mg(e,n)]
 ,{macro:o,parts:s}=i
 ,{text:c,...l}=i.message
 ,u=t?.kind===`email`&&t.cc&&{cc:i.copies(e.facts.value.data).cc}
 ,d=c.trimStart()&&e.model.send(c,{audience:`all`,after:n,...l,...a,...u})
-,[f,p]=gi(()=>[r2(e,i,`all`,a),{...ng(e,e.lastShown),parts:s}])
-,m=(await Promise.all([f,i2(e,d)])).every(Boolean)
+,[f,p]=gi(()=>[i2(e,i,`all`,a),{...ng(e,e.lastShown),parts:s}])
+,m=(await Promise.all([f,a2(e,d)])).every(Boolean)
 ;return m&&r&&t?.kind===`email`&&ig(e,p),!m&&o.steps.length&&i.setMacro({...o,isDeleted:!0}),m}
-async function r2(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?hm(t.file.value):[]
-;return i&&(t.file.value=``),await function(e,t){return sh(e,[...oh(e),...t]),lh(e,t)}(e,[...i&&a?[{id:hr(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),i2(e,``)}
-function i2({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
+async function i2(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?hm(t.file.value):[]
+;return i&&(t.file.value=``),await function(e,t){return sh(e,[...oh(e),...t]),lh(e,t)}(e,[...i&&a?[{id:hr(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),a2(e,``)}
+function a2({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
 ,r=n()
 ;return new Promise(t=>{let i=S(()=>{e.outbox.value;
 let[a,o]=[n(),e.files?.uploads.value??[]]
@@ -689,7 +690,7 @@ let[a,o]=[n(),e.files?.uploads.value??[]]
 ;!s&&(a||o.length>0)||(queueMicrotask(()=>i()),t(!s))
 })
 })}
-function a2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,service:l,phase:u}=t.facts.value
+function o2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,service:l,phase:u}=t.facts.value
 ,d=u!==`open`
 ,f=d||i!==`all`
 ,{to:p,isPromoted:h}=(function(e,t){let n=a(!1)
@@ -705,7 +706,7 @@ function a2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,servi
 ,S=t.written(p)
 ,C=W?t.written(`ahead`):S
 ,{text:w,content:ee,choices:te,file:ne,quote:re,files:ie}=S
-,{finder:E,list:D,onKey:ae}=fy(t.session,S,{isOn:!g,takesSteps:!0})
+,{finder:E,list:D,onKey:ae}=py(t.session,S,{isOn:!g,takesSteps:!0})
 ,oe=!g&&S.steps.length>0
 ,se=E.found.value
 ,ce=os(r)
@@ -715,19 +716,19 @@ function a2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,servi
 ,A=t.canPark&&!g&&!O
 ,fe=!!o&&A
 ,pe=g&&(o||j(l)?.inbox)
-;aa(e=>pe?[``,...rv(w.value,e)]:[],c);
-let me=pe?g0(c).filter(({agent:t})=>t!==e.agent):[]
+;aa(e=>pe?[``,...iv(w.value,e)]:[],c);
+let me=pe?_0(c).filter(({agent:t})=>t!==e.agent):[]
 ,he=function(e,t){let n=a(``)
 ,r=t.length>0?document.querySelector(`#write`):null
 ,i=r?.value===e.value?r.selectionStart:e.value.length
-,o=n.value===e.value?void 0:iv(e.value.slice(0,i))
+,o=n.value===e.value?void 0:av(e.value.slice(0,i))
 ,c=o===void 0?[]:s(function(e,t){if(!e.includes(` `))return t;let n=m(e)
-;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||m(t)===n)?[]:t.filter(({nick:t})=>` ${m(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}(o,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),o).slice(0,ry)
-,l=n=>{r&&n&&(r.setRangeText(`${_0(n,t)} `,i-(o?.length??0),i,`end`),e.value=r.value,u.moveTo(0))
+;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||m(t)===n)?[]:t.filter(({nick:t})=>` ${m(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}(o,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),o).slice(0,iy)
+,l=n=>{r&&n&&(r.setRangeText(`${ev(n,t)} `,i-(o?.length??0),i,`end`),e.value=r.value,u.moveTo(0))
 }
 ,u=ct({id:`mentions`,count:c.length,picks:({key:e})=>e===`Enter`||e===`Tab`,onPick:e=>l(c[e]),onDismiss:()=>n.value=e.value})
 ;return{onKey:e=>c.length>0&&!e.isComposing&&!e.altKey&&u.onKey(e),suggestions:c.length>0&&G(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":K(`mention.title`),children:c.map((e,t)=>G(`div`,{...u.option(t),children:[G(`bdi`,{children:e.label}),` `,G(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:u.activeId?{id:`mentions`,row:u.activeId}:void 0}}(w,me)
-,ge=tv(w.value,me).map(U).join(`, `)
+,ge=nv(w.value,me).map(U).join(`, `)
 ,M=F(null)
 ,_e=e=>{M.current=e,document.getElementById(`write`)?.closest(`form`)?.requestSubmit(),M.current=null
 }
@@ -741,27 +742,27 @@ let me=pe?g0(c).filter(({agent:t})=>t!==e.agent):[]
 ;pi(()=>{let e=document.getElementById(`write`)
 ;rt()&&e?.focus(),nt.current||=!!e
 },[_]);
-let it=D.activeId?{id:dy,row:D.activeId}:he.list
+let it=D.activeId?{id:fy,row:D.activeId}:he.list
 ,at=_&&!gp()?J(`email.hint`):de(`write.hint`)
-,ot=e=>{if(t.fresh.value=void 0,t.trouble.value=``,x.value=!1,document.getElementById(`write`)?.focus(),!g)return void e2(t,{text:e,channel:r,after:et(),next:M.current});if(_y(t,S))return;w.value=``;
-let n=tv(e,me)
-;e&&(o||d||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:p}),ie.length&&r2(t,S,p)
+,ot=e=>{if(t.fresh.value=void 0,t.trouble.value=``,x.value=!1,document.getElementById(`write`)?.focus(),!g)return void t2(t,{text:e,channel:r,after:et(),next:M.current});if(e2(t,S))return;w.value=``;
+let n=nv(e,me)
+;e&&(o||d||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:p}),ie.length&&i2(t,S,p)
 }
 ,st=e=>{v||(S.removeFile(e),t.trouble.value=``)
 }
 ,lt=e=>{(!v||W)&&C.addFiles(e),document.getElementById(`write`)?.focus()
 }
-;return G(`div`,{class:`writes`,children:[O&&G(ga,{obstacle:O,onTemplate:le}),t.hasModel&&!se&&!d&&G(cf,{one:t,onSend:g||O?void 0:ot}),se&&G(my,{found:se,list:D,customer:L,channel:r,hasSteps:!0}),h&&G(`p`,{class:`notice`,role:`alert`,children:K(`write.yours`,{name:L})}),G(ay,{one:t,me:e.agent}),he.suggestions,G(_s,{id:`write`,class:g?`whispers`:``,draft:C.text,onKey:e=>{if(he.onKey(e)||ae(e)||_&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(ms(e)&&(O||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:gl(e)?.name
+;return G(`div`,{class:`writes`,children:[O&&G(ga,{obstacle:O,onTemplate:le}),t.hasModel&&!se&&!d&&G(cf,{one:t,onSend:g||O?void 0:ot}),se&&G(hy,{found:se,list:D,customer:L,channel:r,hasSteps:!0}),h&&G(`p`,{class:`notice`,role:`alert`,children:K(`write.yours`,{name:L})}),G(oy,{one:t,me:e.agent}),he.suggestions,G(_s,{id:`write`,class:g?`whispers`:``,draft:C.text,onKey:e=>{if(he.onKey(e)||ae(e)||_&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(ms(e)&&(O||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:gl(e)?.name
 ;return!(t===`sendAndPark`&&A)&&!(t===`sendAndComplete`&&fe)?!1:(e.preventDefault(),_e(t===`sendAndPark`?`snooze`:`complete`),!0)},keepsDraft:!0,box:_?(e,n)=>G(pf,{draft:S,hint:at,isSending:v,takesFocus:rt,onKey:e,onInput:n,id:`write`,label:de(`write.label`),channel:t.facts.value.channel,model:t.model,list:it,isReply:!0,onRemove:()=>t.trouble.value=``}):void 0,list:it,disabled:O===`optedOut`,hint:g?K(me.length?`mention.hint`:`write.whisperHint`):at,hasFiles:ie.length>S.deleted.length||oe,onSend:ot,onTyping:n=>{g||e.socket.send({op:`typing`,session:t.session,on:n})
-},before:G(V,{children:[G(`div`,{class:`row`,children:[G(`fieldset`,{class:`switch`,children:[G(`legend`,{class:`unseen`,children:K(`write.to`)}),!f&&G(gy,{one:t,to:`all`,label:K(`write.toCustomer`,{name:L})}),G(gy,{one:t,to:`staff`,label:K(`write.toColleagues`),isOnly:f})]}),G(`span`,{class:`grow`}),g&&G(`span`,{class:`small-text soft cut`,children:ge?K(`mention.notifies`,{names:ge}):K(`write.unseen`,{name:L})})]}),!g&&G(ns,{channel:r,data:t.facts.value.data,children:r?.cc&&G(hf,{one:t})}),re.value&&!g&&G(`div`,{class:`row quoting`,children:[G(cs,{model:t.model,seq:Number(re.value)}),G(H,{bare:!0,small:!0,icon:k,iconLabel:J(`quote.drop`),onClick:()=>re.value=``})]})]}),after:G(V,{children:[W&&G(`p`,{class:`soft cut`,children:w.value}),!g&&G(oy,{shown:ee,lines:te,isOpen:x}),!g&&G(_m,{file:ne}),!g&&G(sy,{one:t}),!_&&G(ds,{files:W?[...ie,...C.files]:ie,onRemove:st}),G(dt,{text:t.trouble.value}),r&&!g&&!_&&!O&&G(V,{children:[G(no,{channel:r,text:w.value,content:ue,hasFile:ne.value!==``||ie.length>0}),G(uo,{channel:r,text:w.value,content:ue})]}),G(`div`,{class:`row tools`,children:[!O&&!d&&!_&&G(ec,{model:t.model,onFiles:lt,low:!0}),!g&&!_&&O!==`optedOut`&&G(V,{children:[G(H,{bare:!0,small:!0,icon:on,iconLabel:K(`responses.open`),onClick:()=>{se||(w.value+=w.value?`
+},before:G(V,{children:[G(`div`,{class:`row`,children:[G(`fieldset`,{class:`switch`,children:[G(`legend`,{class:`unseen`,children:K(`write.to`)}),!f&&G(_y,{one:t,to:`all`,label:K(`write.toCustomer`,{name:L})}),G(_y,{one:t,to:`staff`,label:K(`write.toColleagues`),isOnly:f})]}),G(`span`,{class:`grow`}),g&&G(`span`,{class:`small-text soft cut`,children:ge?K(`mention.notifies`,{names:ge}):K(`write.unseen`,{name:L})})]}),!g&&G(ns,{channel:r,data:t.facts.value.data,children:r?.cc&&G(hf,{one:t})}),re.value&&!g&&G(`div`,{class:`row quoting`,children:[G(cs,{model:t.model,seq:Number(re.value)}),G(H,{bare:!0,small:!0,icon:k,iconLabel:J(`quote.drop`),onClick:()=>re.value=``})]})]}),after:G(V,{children:[W&&G(`p`,{class:`soft cut`,children:w.value}),!g&&G(sy,{shown:ee,lines:te,isOpen:x}),!g&&G(_m,{file:ne}),!g&&G(cy,{one:t}),!_&&G(ds,{files:W?[...ie,...C.files]:ie,onRemove:st}),G(dt,{text:t.trouble.value}),r&&!g&&!_&&!O&&G(V,{children:[G(no,{channel:r,text:w.value,content:ue,hasFile:ne.value!==``||ie.length>0}),G(uo,{channel:r,text:w.value,content:ue})]}),G(`div`,{class:`row tools`,children:[!O&&!d&&!_&&G(ec,{model:t.model,onFiles:lt,low:!0}),!g&&!_&&O!==`optedOut`&&G(V,{children:[G(H,{bare:!0,small:!0,icon:on,iconLabel:K(`responses.open`),onClick:()=>{se||(w.value+=w.value?`
 /`:`/`),document.getElementById(`write`)?.focus()
 }}),G(H,{bare:!0,small:!0,iconLabel:K(`choices.open`),icon:fi,"aria-pressed":x.value,onClick:()=>x.value=!x.value})]}),le&&!O&&G(H,{bare:!0,small:!0,icon:mt,iconLabel:J(`template.title`),onClick:le}),G(`span`,{class:`grow small-text soft cut key-hint`,children:!f&&!A&&!O&&K(g?`write.back`:`write.how`,{key:Y(`whisper`)})}),A&&G(H,{bare:!0,small:!0,class:`send-and-park`,title:Y(`sendAndPark`),onClick:()=>_e(`snooze`),children:G(`span`,{class:`cut`,children:K(`park.send`)})}),fe&&G(H,{bare:!0,small:!0,class:`send-and-park`,title:Y(`sendAndComplete`),onClick:()=>_e(`complete`),children:G(`span`,{class:`cut`,children:K(`finish.send`)})}),G(H,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:O!==null,children:[g?K(`write.whisper`):de(v?`talk.sending`:`write.send`),` `,G(an,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&G(to,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,after:tt,...mg(t,tt)}),onClose:()=>t.dialog.value=null})]})}
-var o2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`,data:`language.title`}
-;function s2(e,{frame:t}){return t.op===`send`?_g(e):t.op===`consult`||t.op===`transfer`?mm(e):z(e)}
-function c2(e){let t=o2[e.frame.op]
+var s2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`,data:`language.title`}
+;function c2(e,{frame:t}){return t.op===`send`?_g(e):t.op===`consult`||t.op===`transfer`?mm(e):z(e)}
+function l2(e){let t=s2[e.frame.op]
 ;return es(e)??(t?K(t):e.frame.op)}
-var l2=`conversation-tags`
-;function u2({desk:e,one:t,onPerson:n}){let{model:r}=t
+var u2=`conversation-tags`
+;function d2({desk:e,one:t,onPerson:n}){let{model:r}=t
 ,{service:i,queue:a,phase:o,thread:s,audience:c,data:l,wasMentioned:u,isClosed:d,customer:f}=t.facts.value
 ,p=lo(r)
 ;{let e=t
@@ -782,91 +783,91 @@ var l2=`conversation-tags`
 ,x=()=>t.dialog.value=null
 ,S=$.value===`all`&&!e.isActive(t.session)&&b.value.q
 ,C=[i&&v(i),a&&O(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-;return G(`section`,{class:`sheet`,"aria-label":K(`sheet.title`,{name:g}),children:[G(ey,{desk:e,one:t,onPerson:n}),G(`div`,{class:`about`,children:[G(ts,{channel:t.facts.value.channel}),p?.kind===`email`&&G(`bdi`,{class:`address cut`,children:rs(p.address)}),l[`system.spam_suspected`]&&G(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),sc(l)&&L&&G(`span`,{class:`left-message`,children:K(`sheet.leftMessage`)}),G(`span`,{class:`soft cut`,children:C.join(`, `)}),G(f2,{desk:e,one:t}),G(`span`,{class:`grow`}),W&&G(`span`,{class:`soft`,children:K(`sheet.replyDue`,{due:la(W)})}),!gv(t)&&G(_v,{one:t})]}),S&&G(lp,{one:t,q:S}),s&&G(a_,{one:t,thread:s}),t.past.value?G(ty,{one:t,past:t.past.value}):G(fo,{model:r,describe:o===`reading`?ac:i0,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasModel?uf:void 0,prefersText:!!S,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[G(gc,{model:r}),G(tc,{model:r,explain:s2,describeWrite:c2,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>G(h2,{one:t,entry:e})}),G(fs,{model:r,explain:z})]}),!t.past.value&&G(df,{desk:e,one:t}),G(g2,{desk:e,one:t}),o!==`open`&&G(m1,{desk:e,one:t}),(o===`open`||u&&!d)&&G(d2,{desk:e,one:t,channel:p}),_&&t.dialog.value===`invite`&&G(of,{one:t,onClose:x}),_&&t.dialog.value===`park`&&G(ep,{one:t,onClose:x}),_&&p&&t.dialog.value===`merge`&&G(ap,{desk:e,one:t,address:p.address,onClose:x}),t.dialog.value===`routing`&&G(op,{session:t.session,name:g,onClose:x})]})}
-function d2({desk:e,one:t,channel:n}){let r=(ca(t.facts.value.channel)?.kind??`email`)===`email`
-;return n===void 0&&r?G(`p`,{class:`done`,children:Q(`loading`)}):G(a2,{desk:e,one:t,name:t.name,channel:n??null})}
-function f2({desk:e,one:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
+;return G(`section`,{class:`sheet`,"aria-label":K(`sheet.title`,{name:g}),children:[G(ty,{desk:e,one:t,onPerson:n}),G(`div`,{class:`about`,children:[G(ts,{channel:t.facts.value.channel}),p?.kind===`email`&&G(`bdi`,{class:`address cut`,children:rs(p.address)}),l[`system.spam_suspected`]&&G(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),sc(l)&&L&&G(`span`,{class:`left-message`,children:K(`sheet.leftMessage`)}),G(`span`,{class:`soft cut`,children:C.join(`, `)}),G(p2,{desk:e,one:t}),G(`span`,{class:`grow`}),W&&G(`span`,{class:`soft`,children:K(`sheet.replyDue`,{due:la(W)})}),!_v(t)&&G(ey,{one:t})]}),S&&G(lp,{one:t,q:S}),s&&G(a_,{one:t,thread:s}),t.past.value?G(ny,{one:t,past:t.past.value}):G(fo,{model:r,describe:o===`reading`?ac:a0,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasModel?uf:void 0,prefersText:!!S,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[G(gc,{model:r}),G(tc,{model:r,explain:c2,describeWrite:l2,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>G(g2,{one:t,entry:e})}),G(fs,{model:r,explain:z})]}),!t.past.value&&G(df,{desk:e,one:t}),G(_2,{desk:e,one:t}),o!==`open`&&G(h1,{desk:e,one:t}),(o===`open`||u&&!d)&&G(f2,{desk:e,one:t,channel:p}),_&&t.dialog.value===`invite`&&G(of,{one:t,onClose:x}),_&&t.dialog.value===`park`&&G(ep,{one:t,onClose:x}),_&&p&&t.dialog.value===`merge`&&G(ap,{desk:e,one:t,address:p.address,onClose:x}),t.dialog.value===`routing`&&G(op,{session:t.session,name:g,onClose:x})]})}
+function f2({desk:e,one:t,channel:n}){let r=(ca(t.facts.value.channel)?.kind??`email`)===`email`
+;return n===void 0&&r?G(`p`,{class:`done`,children:Q(`loading`)}):G(o2,{desk:e,one:t,name:t.name,channel:n??null})}
+function p2({desk:e,one:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
 ,s=i===`open`||i===`wrap-up`||!!o
-;return G(mc,{creates:!0,id:l2,label:K(`tags.title`),addLabel:K(`tags.add`),tags:n,available:c(r),onChange:s?e=>t.request({op:`tags`,...e}):a?n=>en(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:hr(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=hi(t)):void 0})}
-var p2=[410,413,422]
-,m2=[`already_answered`,`unread_messages`]
-;function h2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
-;return i.op===`send`?n===`refused`&&!p2.includes(a?.status??0)?G(H,{small:!0,onClick:()=>e.model.resend(t),children:K(m2.includes(a?.code??``)?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:G(H,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:K(`pending.back`)}):null}
-function g2({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
+;return G(mc,{creates:!0,id:u2,label:K(`tags.title`),addLabel:K(`tags.add`),tags:n,available:c(r),onChange:s?e=>t.request({op:`tags`,...e}):a?n=>en(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:hr(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=hi(t)):void 0})}
+var m2=[410,413,422]
+,h2=[`already_answered`,`unread_messages`]
+;function g2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
+;return i.op===`send`?n===`refused`&&!m2.includes(a?.status??0)?G(H,{small:!0,onClick:()=>e.model.resend(t),children:K(h2.includes(a?.code??``)?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:G(H,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:K(`pending.back`)}):null}
+function _2({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
 ,u=n?Math.max(0,(Date.parse(n)-Z.value)/1e3):0
-;return cn.value?r===`open`?c&&l?G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`done.parked`,{due:la(l.due)})}),G(H,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:K(`workbin.resume`)}),G(r0,{desk:e,one:t})]}):ru(t.facts.value)?G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:[G(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),G(H,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):iu(t.facts.value)?G(`p`,{class:`notice overdue`,children:[G(gn,{}),K(`sheet.overdue`,{name:T(t.name)})]}):n?G(`p`,{class:`notice`,children:K(`sheet.closes`,{time:er(u)})}):i.get(a)?.away?G(`p`,{class:`notice quiet`,children:[G(s?re:o,{}),K(s?`sheet.awayEmail`:`sheet.away`,{name:T(t.name),email:T(s?.address??``)})]}):null:null:G(`p`,{class:`notice`,role:`status`,children:[G(ln,{}),G(`span`,{children:[G(`b`,{children:K(`lost.since`,{time:ot(ui.value)})}),` `,K(`lost.writeOn`)]})]})}
-function _2(e){let t={name:``,identifiers:[]}
+;return cn.value?r===`open`?c&&l?G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`done.parked`,{due:la(l.due)})}),G(H,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:K(`workbin.resume`)}),G(i0,{desk:e,one:t})]}):ru(t.facts.value)?G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:[G(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),G(H,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):iu(t.facts.value)?G(`p`,{class:`notice overdue`,children:[G(gn,{}),K(`sheet.overdue`,{name:T(t.name)})]}):n?G(`p`,{class:`notice`,children:K(`sheet.closes`,{time:er(u)})}):i.get(a)?.away?G(`p`,{class:`notice quiet`,children:[G(s?re:o,{}),K(s?`sheet.awayEmail`:`sheet.away`,{name:T(t.name),email:T(s?.address??``)})]}):null:null:G(`p`,{class:`notice`,role:`status`,children:[G(ln,{}),G(`span`,{children:[G(`b`,{children:K(`lost.since`,{time:ot(ui.value)})}),` `,K(`lost.writeOn`)]})]})}
+function e4(e){let t={name:``,identifiers:[]}
 ;return io(h.value?.channels,t).length===0?[]:[{group:`others`,label:J(`new.title`),icon:ut,run:()=>e.newMessage.value=t}]}
-var e4=[`break`,`lunch`,`after call work`,`training`]
-;function t4(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
+var t4=[`break`,`lunch`,`after call work`,`training`]
+;function n4(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
 ;return Object.hasOwn(t,e)?K(t[e]):e}
-var n4=()=>h.value?.reasons.length?h.value.reasons:e4
-;function r4({desk:e,onCommands:t}){let{value:n}=e.own
+var r4=()=>h.value?.reasons.length?h.value.reasons:t4
+;function i4({desk:e,onCommands:t}){let{value:n}=e.own
 ,{value:r}=e.wanted
 ,i=n?.state===`ready`
 ,o=e.socket.state.value===`connected`&&!r
 ,s=(r??n?.state)===`ready`?K(`own.ready`):K(`own.notReady`)
-,c=!i&&n?.reason&&!r?`: ${t4(n.reason)}`:``
+,c=!i&&n?.reason&&!r?`: ${n4(n.reason)}`:``
 ,l=pe()?f(e.agent):void 0
 ,u=l?ei(l):``
 ,p=!i&&u||`${s}${c}`
 ,m=a(!1)
 ,h=a(!1)
 ;return G(`header`,{children:[G(`span`,{class:`own`,children:[G(H,{id:`ready`,small:!0,"aria-pressed":i,title:K(i?`own.rest`:`own.go`),onClick:()=>{tf(),e.go(i?`not_ready`:`ready`)
-},children:[G(`span`,{class:`dot ${i&&o?`on`:``}`}),G(`span`,{class:`cut`,children:o||!n?G(`b`,{children:p}):K(`own.unsure`,{state:p})})]}),G(d,{label:K(`own.menu`),icon:L,children:[G(H,{bare:!0,onClick:()=>void e.go(`ready`),children:K(`own.ready`)}),n4().map(t=>G(H,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[K(`own.notReady`),`: `,t4(t)]},t)),l&&G(H,{bare:!0,onClick:()=>m.value=!0,children:u||K(`away.go`)}),G(H,{bare:!0,onClick:()=>h.value=!0,children:K(`own.notifications`)})]})]}),m.value&&G(tp,{agent:e.agent,onClose:()=>m.value=!1}),h.value&&G(mp,{onClose:()=>h.value=!1}),G(`span`,{class:`grow`}),_2(e).map(({label:e,run:t})=>G(H,{bare:!0,small:!0,icon:se,iconLabel:K(`list.compose`),onClick:t},e)),G(H,{bare:!0,small:!0,class:`commands`,icon:ia,onClick:t,children:[G(`span`,{class:`unseen`,children:K(`commands.title`)}),G(`kbd`,{children:Y(`commands`)})]})]})}
-function i4({desk:e}){let{state:t,reason:n}=e.own.value??{}
+},children:[G(`span`,{class:`dot ${i&&o?`on`:``}`}),G(`span`,{class:`cut`,children:o||!n?G(`b`,{children:p}):K(`own.unsure`,{state:p})})]}),G(d,{label:K(`own.menu`),icon:L,children:[G(H,{bare:!0,onClick:()=>void e.go(`ready`),children:K(`own.ready`)}),r4().map(t=>G(H,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[K(`own.notReady`),`: `,n4(t)]},t)),l&&G(H,{bare:!0,onClick:()=>m.value=!0,children:u||K(`away.go`)}),G(H,{bare:!0,onClick:()=>h.value=!0,children:K(`own.notifications`)})]})]}),m.value&&G(tp,{agent:e.agent,onClose:()=>m.value=!1}),h.value&&G(mp,{onClose:()=>h.value=!1}),G(`span`,{class:`grow`}),e4(e).map(({label:e,run:t})=>G(H,{bare:!0,small:!0,icon:se,iconLabel:K(`list.compose`),onClick:t},e)),G(H,{bare:!0,small:!0,class:`commands`,icon:ia,onClick:t,children:[G(`span`,{class:`unseen`,children:K(`commands.title`)}),G(`kbd`,{children:Y(`commands`)})]})]})}
+function a4({desk:e}){let{state:t,reason:n}=e.own.value??{}
 ;return t!==`not_ready`||n!==`no_answer`?null:G(`div`,{class:`no-answer`,role:`alert`,children:[G(`p`,{children:K(`own.noAnswer`)}),G(H,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:K(`own.go`)})]})}
-var a4=()=>document.getElementById(`write`)?.focus()
-;function o4(e,t){return[...function(e,t){let{value:n}=e.current
+var o4=()=>document.getElementById(`write`)?.focus()
+;function s4(e,t){return[...function(e,t){let{value:n}=e.current
 ;if(!n)return[];let{phase:r,inbox:i}=n.facts.value
 ,a=X(n.facts.value)
 ;return[a&&{group:`here`,label:K(i?`assign.title`:`transfer.long`),icon:dn,key:`transfer`,run:()=>fe(`transfer`)},a&&{group:`here`,label:K(`write.toColleagues`),icon:o,key:`whisper`,run:()=>function(e){let{value:t}=e.current
-;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),a4()
-}(e)},(a||r===`wrap-up`)&&{group:`here`,label:K(`finish.long`),icon:he,key:`finish`,run:s4},...(function(e){let{value:t}=e.facts
+;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),o4()
+}(e)},(a||r===`wrap-up`)&&{group:`here`,label:K(`finish.long`),icon:he,key:`finish`,run:c4},...(function(e){let{value:t}=e.facts
 ,n=X(t)&&!t.inbox
 ,r=(t.phase===`open`||t.phase===`wrap-up`)&&c(t.unit).length>0
 ,i=n?t.consults.filter(({agent:e})=>e):[]
 ;return[n&&{label:K(`invite.long`),icon:ci,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:K(`park.long`),icon:fn,key:`park`,run:()=>e.dialog.value=`park`},r&&{label:K(`tags.add`),icon:un,key:`tag`,run:()=>fe(`conversation-tags`)},...i.flatMap(t=>nf(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:tt}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))})(n),a&&!!i&&{group:`here`,label:K(`finish.spam`),icon:u,run:()=>n.complete({spam:!0})},a&&!i&&{group:`here`,label:K(`more.close`),icon:k,run:()=>n.close()},r===`open`&&!i&&{group:`here`,label:K(a?`more.leave`:`more.leaveCoaching`),icon:fa,run:()=>n.leave()},{group:`here`,label:K(`person.long`),icon:pn,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:K(`done.close`),icon:k,run:()=>e.close(n.session)}].filter(e=>e!==!1)}(e,t),...function(e,t){let[n]=e.offers.value
 ,r=n?q(n.nick,n.session):``
 ;return[n!==void 0&&{group:`self`,label:K(`offer.acceptWhom`,{name:r}),icon:he,key:`accept`,run:()=>e.accept(n)},n!==void 0&&{group:`self`,label:K(`offer.declineWhom`,{name:r}),icon:k,key:`decline`,run:()=>e.decline(n)},{group:`self`,label:K(`own.toggle`),icon:lr,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
-}(e)},...n4().map(t=>({group:`self`,label:`${K(`own.notReady`)}: ${t4(t)}`,icon:lr,run:()=>void e.go(`not_ready`,t)})),...Object.keys(_d).filter(e=>e!==ef.value).map(e=>({group:`self`,label:K(`sound.${e}`),icon:st,run:()=>function(e){ef.value=e,gd.set(`loudness`,e),ld(_d[e])
+}(e)},...r4().map(t=>({group:`self`,label:`${K(`own.notReady`)}: ${n4(t)}`,icon:lr,run:()=>void e.go(`not_ready`,t)})),...Object.keys(_d).filter(e=>e!==ef.value).map(e=>({group:`self`,label:K(`sound.${e}`),icon:st,run:()=>function(e){ef.value=e,gd.set(`loudness`,e),ld(_d[e])
 }(e)})),{group:`self`,label:K(`keys.title`),icon:fi,key:`keys`,run:t.showKeys},{group:`self`,label:K(`own.signOut`),icon:an,run:()=>void ni()}].filter(e=>e!==!1)}(e,t),...function(e){let t=t=>()=>{let n=e.lists.near(t)
 ;n&&e.choose(n)
 }
 ,n=e.held.value.map(t=>{let{last:n}=t.facts.value
 ,r=n?`, ${n.text.slice(0,60)}`:``
 ;return{group:`others`,label:`${t.name}${r}`,icon:_n,run:()=>e.choose(t.session)}})
-;return[{group:`others`,label:K(`keys.next`),icon:L,key:`next`,run:t(1)},{group:`others`,label:K(`keys.previous`),icon:mn,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:r})=>({group:`others`,label:[q(n,t),r].filter(Boolean).join(`, `),icon:_n,run:()=>e.choose(t)})),...hp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:fi,run:()=>y(_p(e),{step:!0})}))]}(e),..._2(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
+;return[{group:`others`,label:K(`keys.next`),icon:L,key:`next`,run:t(1)},{group:`others`,label:K(`keys.previous`),icon:mn,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:r})=>({group:`others`,label:[q(n,t),r].filter(Boolean).join(`, `),icon:_n,run:()=>e.choose(t)})),...hp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:fi,run:()=>y(_p(e),{step:!0})}))]}(e),...e4(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
 ,n=(t,n)=>({session:r,nick:i})=>({group:`others`,label:K(t,{name:q(i,r)}),icon:n,run:()=>void e.pull(r)})
 ;return[...t.map(n(`workbin.resumeWhom`,fn)),...im(e).map(n(`pull.takeWhom`,lr))]}(e)]}
-function s4(){let e=document.getElementById(l1)
-;e?.contains(document.activeElement)?f1():e?.checkVisibility()?e.querySelector(`input`)?.focus():fe(u1)
+function c4(){let e=document.getElementById(u1)
+;e?.contains(document.activeElement)?p1():e?.checkVisibility()?e.querySelector(`input`)?.focus():fe(d1)
 }
-function c4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:a4,part:l4}
+function l4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:o4,part:u4}
 ;if(i[e])return i[e](),!0;if(e===`nth`&&t){let e=n.lists.near(t,!0)
-;return e&&n.choose(e),e!==void 0}let a=o4(n,r).find(({key:t})=>t===e)
+;return e&&n.choose(e),e!==void 0}let a=s4(n,r).find(({key:t})=>t===e)
 ;return a?.run(),a!==void 0}
-function l4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
+function u4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
 ;e[(e.findIndex(e=>e?.closest(`aside, .roll, .composer`)?.contains(document.activeElement))+1)%e.length]?.focus()
 }
-function u4({desk:e}){return e.trouble.value?G(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,G(H,{bare:!0,small:!0,icon:k,iconLabel:K(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
-var d4=`bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi`.split(` `)
-;function f4({one:e}){let{value:t}=e.facts
+function d4({desk:e}){return e.trouble.value?G(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,G(H,{bare:!0,small:!0,icon:k,iconLabel:K(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
+var f4=`bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi`.split(` `)
+;function p4({one:e}){let{value:t}=e.facts
 ,n=K(`language.title`)
-;if(t.phase!==`open`||t.audience!==`all`)return p0(t)?G(al,{label:n,children:p(p0(t))}):null;let r=m0(t)
+;if(t.phase!==`open`||t.audience!==`all`)return m0(t)?G(al,{label:n,children:p(m0(t))}):null;let r=h0(t)
 ,i=e.model.outbox.value.findLast(({frame:e,state:t})=>e.op===`data`&&t!==`refused`)
 ,a=i?i.frame.set:t.data
-;return G(al,{label:n,children:G(p4,{label:n,none:r?cl(`language.inferred`,{name:p(r)}):cl(`language.unknown`),chosen:a?.[`customer.language`]??``,onChoose:t=>e.request({op:`data`,...t?{set:{[d0]:t}}:{remove:[d0]}})})})}
-function p4({label:e,none:t,chosen:n,onChoose:r}){let i=B(()=>[...new Set([n,...le,...d4])].filter(Boolean).map(e=>({code:e,name:p(e)})).sort((e,t)=>e.name.localeCompare(t.name)),[n,oe.value])
+;return G(al,{label:n,children:G(m4,{label:n,none:r?cl(`language.inferred`,{name:p(r)}):cl(`language.unknown`),chosen:a?.[`customer.language`]??``,onChoose:t=>e.request({op:`data`,...t?{set:{[f0]:t}}:{remove:[f0]}})})})}
+function m4({label:e,none:t,chosen:n,onChoose:r}){let i=B(()=>[...new Set([n,...le,...f4])].filter(Boolean).map(e=>({code:e,name:p(e)})).sort((e,t)=>e.name.localeCompare(t.name)),[n,oe.value])
 ;return G(`select`,{class:`field`,"aria-label":e,value:n,onChange:({currentTarget:e})=>r(e.value),children:[t&&G(`option`,{value:``,children:t}),i.map(({code:e,name:t})=>G(`option`,{value:e,children:t},e))]})}
-function m4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
+function h4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
 ,{name:i}=e
 ,a=Object.entries(n).filter(([e,n])=>e!==`name`||n!==t)
-;return G(`section`,{class:`contact-section`,children:[G(`div`,{class:`row who`,children:[G(_t,{name:i,class:`big ${uc(i)}`}),G(`div`,{class:`grow`,children:[G(`h2`,{dir:`auto`,children:i}),G(h4,{facts:e.facts.value})]})]}),G(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>G(sl,{name:e,value:t},e))})]})}
-function h4({facts:e}){let{identity:t}=e
-;return G(`p`,{class:`small-text soft row`,children:[h0(e)?G(hn,{size:`small`,class:`proved`}):G(pn,{size:`small`}),G(`span`,{class:`cut`,children:t?K(`person.proved`,{identity:T(t)}):K(h0(e)?`person.verified`:`person.said`)})]})}
-var g4=[n,f0,d0,`system.language`,`system.locale`]
-;function _4({desk:e,one:t,children:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=t.facts.value
+;return G(`section`,{class:`contact-section`,children:[G(`div`,{class:`row who`,children:[G(_t,{name:i,class:`big ${uc(i)}`}),G(`div`,{class:`grow`,children:[G(`h2`,{dir:`auto`,children:i}),G(g4,{facts:e.facts.value})]})]}),G(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>G(sl,{name:e,value:t},e))})]})}
+function g4({facts:e}){let{identity:t}=e
+;return G(`p`,{class:`small-text soft row`,children:[g0(e)?G(hn,{size:`small`,class:`proved`}):G(pn,{size:`small`}),G(`span`,{class:`cut`,children:t?K(`person.proved`,{identity:T(t)}):K(g0(e)?`person.verified`:`person.said`)})]})}
+var _4=[n,p0,f0,`customer.language_guess`,`system.language`,`system.locale`]
+;function e3({desk:e,one:t,children:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=t.facts.value
 ,{session:p}=t
 ,m=t.through!==``
 ,h=m||!E.value?p:``
@@ -881,65 +882,65 @@ var g4=[n,f0,d0,`system.language`,`system.locale`]
 ,w=C.value?.address
 ,ee=w?[{kind:`channel`,scope:l,value:w,verified:!1}]:[]
 ,te={name:x?.attributes.name??i,identifiers:x?.identifiers??ee,channel:l}
-;return G(ol,{contact:W,conversation:{session:p,name:t.name,unit:a,attributes:o,hidden:[`language`],isOwnStart:g&&!_,revision:JSON.stringify([r?.seq,W.profile.data.value?.version,s])},status:G(h4,{facts:t.facts.value}),actions:G(ao,{recipient:te,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||E.value)&&G(oo,{session:p,name:t.name,isOnChannel:l!==``,revision:d}),sections:n,readOnly:!m&&!E.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
-},children:[w&&G(sl,{name:`channel`,value:rs(w)}),G(f4,{one:t}),Object.entries(s).map(([e,t])=>!g4.includes(e)&&G(sl,{name:e,value:t},e)),L&&G(al,{label:K(`person.previous`),children:[U(L.agent),`, `,me(L.at)]})]})}
-function e3({one:e}){let{here:t,me:n,consults:r}=e.facts.value
+;return G(ol,{contact:W,conversation:{session:p,name:t.name,unit:a,attributes:o,hidden:[`language`],isOwnStart:g&&!_,revision:JSON.stringify([r?.seq,W.profile.data.value?.version,s])},status:G(g4,{facts:t.facts.value}),actions:G(ao,{recipient:te,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||E.value)&&G(oo,{session:p,name:t.name,isOnChannel:l!==``,revision:d}),sections:n,readOnly:!m&&!E.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
+},children:[w&&G(sl,{name:`channel`,value:rs(w)}),G(p4,{one:t}),Object.entries(s).map(([e,t])=>!_4.includes(e)&&G(sl,{name:e,value:t},e)),L&&G(al,{label:K(`person.previous`),children:[U(L.agent),`, `,me(L.at)]})]})}
+function t3({one:e}){let{here:t,me:n,consults:r}=e.facts.value
 ,i=[...t.values()].filter(({role:e})=>e!==`flow`)
 ;if(i.length===0)return null;let a=({role:t,nick:n})=>t===`customer`?q(n,e.session):n??``
-;return G(`section`,{children:[G(`h2`,{children:K(`people.title`)}),G(`ul`,{class:`people`,children:[i.map(t=>G(`li`,{class:t3(t)?`unseen-by-customer`:``,children:[G(_t,{name:a(t),highlighted:t.party===n,...t.role===`bot`?{icon:ua}:{}}),G(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?K(`people.you`):a(t)}),G(`span`,{class:`small-text soft`,children:function(e,t){if(e.away)return K(`people.away`);if(t.model.typists.value.has(e.party))return K(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
-;return n?K(`people.${n.mode}`):e.audience===`supervisors`?K(`people.watches`):t3(e)?K(`people.coaches`):e.role===`customer`?pc(t.model):e.party===t.facts.value.me?K(`people.youAnswer`):K(e.role===`bot`?`people.bot`:`people.answers`)}(t,e)}),X(e.facts.value)&&r.filter(({agent:e})=>e===t.agent).map(t=>G(rf,{one:e,consult:t},t.consult))]},t.party)),r.filter(({agent:e})=>!e).map(t=>G(af,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
-var t3=({audience:e=`all`})=>e!==`all`
-;function n3({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
-;return G(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":K(`person.title`),children:[G(H,{bare:!0,small:!0,class:`fold`,icon:k,iconLabel:K(`person.close`),onClick:r}),i!==`taking`&&o?G(_4,{desk:e,one:t,children:i===`open`&&s===`all`&&!!h.value?.actions?.length&&G(ff,{one:t},t.session)}):G(m4,{one:t}),i===`open`&&j(o)?.assist&&G(sf,{one:t}),!a&&G(e3,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&G(up,{one:t})]})}
-var r3=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
-,i3=D(r3())
-;addEventListener(`hashchange`,()=>i3.value=r3());
-function a3({desk:e,session:t}){R(()=>ht(()=>e.socket.lastReceivedAt),[e]);
+;return G(`section`,{children:[G(`h2`,{children:K(`people.title`)}),G(`ul`,{class:`people`,children:[i.map(t=>G(`li`,{class:n3(t)?`unseen-by-customer`:``,children:[G(_t,{name:a(t),highlighted:t.party===n,...t.role===`bot`?{icon:ua}:{}}),G(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?K(`people.you`):a(t)}),G(`span`,{class:`small-text soft`,children:function(e,t){if(e.away)return K(`people.away`);if(t.model.typists.value.has(e.party))return K(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
+;return n?K(`people.${n.mode}`):e.audience===`supervisors`?K(`people.watches`):n3(e)?K(`people.coaches`):e.role===`customer`?pc(t.model):e.party===t.facts.value.me?K(`people.youAnswer`):K(e.role===`bot`?`people.bot`:`people.answers`)}(t,e)}),X(e.facts.value)&&r.filter(({agent:e})=>e===t.agent).map(t=>G(rf,{one:e,consult:t},t.consult))]},t.party)),r.filter(({agent:e})=>!e).map(t=>G(af,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
+var n3=({audience:e=`all`})=>e!==`all`
+;function r3({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
+;return G(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":K(`person.title`),children:[G(H,{bare:!0,small:!0,class:`fold`,icon:k,iconLabel:K(`person.close`),onClick:r}),i!==`taking`&&o?G(e3,{desk:e,one:t,children:i===`open`&&s===`all`&&!!h.value?.actions?.length&&G(ff,{one:t},t.session)}):G(h4,{one:t}),i===`open`&&j(o)?.assist&&G(sf,{one:t}),!a&&G(t3,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&G(up,{one:t})]})}
+var i3=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
+,a3=D(i3())
+;addEventListener(`hashchange`,()=>a3.value=i3());
+function o3({desk:e,session:t}){R(()=>ht(()=>e.socket.lastReceivedAt),[e]);
 let n=a(!1)
 ,{value:r}=e.current
 ,i=e.offers.value.find(e=>e.session===t)
-;return G(`div`,{class:`staff desk embedded`,children:[G(`main`,{children:[r&&!i?G(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[G(u2,{desk:e,one:r,onPerson:()=>n.value=!n.value}),G(n3,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:i?G(`ul`,{"aria-label":K(`offer.title`),children:G(tu,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):G(`p`,{role:`status`,children:K(`embedded.notYours`)})})}),G(u4,{desk:e})]}),e.newMessage.value&&G(mf,{desk:e,recipient:e.newMessage.value}),G(`footer`,{class:`status ${cn.value?``:`lost`}`,children:[G(`h1`,{class:`unseen`,children:`Holdfast`}),G(`span`,{class:`grow`}),G(ft,{state:e.socket.state.value})]})]})}
-var o3=5e3
-,s3=6e4
-,c3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
-,l3=Date.now()
+;return G(`div`,{class:`staff desk embedded`,children:[G(`main`,{children:[r&&!i?G(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[G(d2,{desk:e,one:r,onPerson:()=>n.value=!n.value}),G(r3,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:i?G(`ul`,{"aria-label":K(`offer.title`),children:G(tu,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):G(`p`,{role:`status`,children:K(`embedded.notYours`)})})}),G(d4,{desk:e})]}),e.newMessage.value&&G(mf,{desk:e,recipient:e.newMessage.value}),G(`footer`,{class:`status ${cn.value?``:`lost`}`,children:[G(`h1`,{class:`unseen`,children:`Holdfast`}),G(`span`,{class:`grow`}),G(ft,{state:e.socket.state.value})]})]})}
+var s3=5e3
+,c3=6e4
+,l3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
+,u3=Date.now()
 ;for(let e
- of c3)addEventListener(e,()=>l3=Date.now());
-var u3=()=>!document.hidden&&Date.now()-l3<s3
-;function d3(e,t){l3=Date.now();
+ of l3)addEventListener(e,()=>u3=Date.now());
+var d3=()=>!document.hidden&&Date.now()-u3<c3
+;function f3(e,t){u3=Date.now();
 let n=!1
-,r=()=>{(n=!u3())||e()
+,r=()=>{(n=!d3())||e()
 }
 ,i=()=>{n&&r()
 }
 ,a=setInterval(r,t)
 ;for(let e
- of c3)addEventListener(e,i);
+ of l3)addEventListener(e,i);
 return()=>{clearInterval(a);
 for(let e
- of c3)removeEventListener(e,i)
+ of l3)removeEventListener(e,i)
 }}
-var f3=20
-,p3=100
-,m3=o3/4
-,h3=[`mine`,`unattended`,`open`,`waiting`]
-;async function g3(e,t){let n={entries:[],cursor:``,partial:!1}
-,r=h3.includes(e.view)&&{order:`priority`}
+var p3=20
+,m3=100
+,h3=s3/4
+,g3=[`mine`,`unattended`,`open`,`waiting`]
+;async function _3(e,t){let n={entries:[],cursor:``,partial:!1}
+,r=g3.includes(e.view)&&{order:`priority`}
 ;for(let i=0
 ;i<t.pages;i+=1){let i=await N(`GET /v1/inbox`,{query:{...e,...r,cursor:n.cursor,limit:50}})
-;if(n.entries.push(...i.entries),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+m3
-}return{...n,entries:__(n.entries)}}
-var _3=class extends ii{constructor(e){let t={pages:f3,notBefore:0}
-;super(()=>(t.notBefore=0,Promise.all(e.map(e=>g3(e,t))))),this.entries=P(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=P(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
+;if(n.entries.push(...i.entries),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+h3
+}return{...n,entries:e1(n.entries)}}
+var e6=class extends ii{constructor(e){let t={pages:p3,notBefore:0}
+;super(()=>(t.notBefore=0,Promise.all(e.map(e=>_3(e,t))))),this.entries=P(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=P(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
 }
-async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+f3,e?p3:0),await this.load())
+async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+p3,e?m3:0),await this.load())
 }
 }
-,e6=[`waiting`,`answered`,`filing`,`finished`]
-;function t6({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
-var n6={waiting:(e,t)=>r6(e.since??`~`,t.since??`~`),answered:(e,t)=>r6(t.last?.at??``,e.last?.at??``),filing:(e,t)=>r6(e.last?.at??``,t.last?.at??``),finished:(e,t)=>r6(t.doneAt,e.doneAt)}
-,r6=(e,t)=>e<t?-1:+(e>t)
-;function i6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
+,t6=[`waiting`,`answered`,`filing`,`finished`]
+;function n6({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
+var r6={waiting:(e,t)=>i6(e.since??`~`,t.since??`~`),answered:(e,t)=>i6(t.last?.at??``,e.last?.at??``),filing:(e,t)=>i6(e.last?.at??``,t.last?.at??``),finished:(e,t)=>i6(t.doneAt,e.doneAt)}
+,i6=(e,t)=>e<t?-1:+(e>t)
+;function a6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
 ,{value:l}=t.unread
 ,{name:u}=t
 ,d=t.model.typists.value.has(o)
@@ -949,38 +950,38 @@ var n6={waiting:(e,t)=>r6(e.since??`~`,t.since??`~`),answered:(e,t)=>r6(t.last?.
 ,h=m||(d?K(`line.writes`):a===`taking`?K(`line.taking`):p)
 ,g=G(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[m&&G(`b`,{class:`draft`,children:[K(`line.draft`),` `]}),h]})
 ,_=iu(t.facts.value)
-;return G(r1,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:_}:null,time:r&&la(r.at),badges:G(V,{children:[l>0&&G(`span`,{class:`count`,children:[l,G(`span`,{class:`unseen`,children:[` `,K(`line.unread`,{count:l})]})]}),G(ts,{channel:c,bare:!0}),_&&G(`span`,{class:`overdue`,children:K(`line.overdue`)}),s&&G(`span`,{class:`invited ${s}`,children:K(`invite.${s}`)}),n&&g]}),children:!n&&g})}
-function a6({title:e,class:t,action:n,children:r,count:i=r.length}){return r.length===0?null:G(`section`,{class:t,"aria-label":e,children:[G(`h2`,{children:[G(`b`,{children:e}),` `,i]}),n,G(`ul`,{children:r})]})}
-var o6=[`waiting`,`answered`,`filing`]
-,s6=8e3
-,c6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
-;function l6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
+;return G(i1,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:_}:null,time:r&&la(r.at),badges:G(V,{children:[l>0&&G(`span`,{class:`count`,children:[l,G(`span`,{class:`unseen`,children:[` `,K(`line.unread`,{count:l})]})]}),G(ts,{channel:c,bare:!0}),_&&G(`span`,{class:`overdue`,children:K(`line.overdue`)}),s&&G(`span`,{class:`invited ${s}`,children:K(`invite.${s}`)}),n&&g]}),children:!n&&g})}
+function o6({title:e,class:t,action:n,children:r,count:i=r.length}){return r.length===0?null:G(`section`,{class:t,"aria-label":e,children:[G(`h2`,{children:[G(`b`,{children:e}),` `,i]}),n,G(`ul`,{children:r})]})}
+var s6=[`waiting`,`answered`,`filing`]
+,c6=8e3
+,l6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
+;function u6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
 ,u=l===`done`?`closed`:l===`wrap-up`?`wrap_up`:`active`
 ;return{...o_,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
-function u6({desk:e,part:t,chats:n}){return G(a6,{class:t,title:K(`list.${t}`),children:n.map(n=>G(i6,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
-function d6({desk:e,calm:{order:t,handlers:n}}){let r=o6.flatMap(n=>c6(e,t[n])).map(l6)
+function d6({desk:e,part:t,chats:n}){return G(o6,{class:t,title:K(`list.${t}`),children:n.map(n=>G(a6,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
+function f6({desk:e,calm:{order:t,handlers:n}}){let r=s6.flatMap(n=>l6(e,t[n])).map(u6)
 ;return pi(()=>{e.lists.liveRows.value=r
-}),G(`div`,{class:`live-chats`,...n,children:o6.map(n=>G(u6,{desk:e,part:n,chats:c6(e,t[n])},n))})}
-var f6=t(async()=>(await M(async()=>{let{default:e}=await import(`./review-Review.js`)
+}),G(`div`,{class:`live-chats`,...n,children:s6.map(n=>G(d6,{desk:e,part:n,chats:l6(e,t[n])},n))})}
+var p6=t(async()=>(await M(async()=>{let{default:e}=await import(`./review-Review.js`)
 ;return{default:e}},__vite__mapDeps([45,1,2,46]),import.meta.url)).default)
-,p6=200
-;function m6(e,{agent:t=``,queue:n=``}){let r=t&&pe()?[{view:`parked`,agent:t}]:[]
+,m6=200
+;function h6(e,{agent:t=``,queue:n=``}){let r=t&&pe()?[{view:`parked`,agent:t}]:[]
 ;return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n},...r],open:[{view:e,agent:t,queue:n},...r],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
-function h6({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=b
+function g6({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=b
 ,o=t===`mine`&&(i.agent??e.agent)===e.agent
-,s=function(e,t,n){let r=m6(t,b.value)
-,i=B(()=>n?e.lists.mine:new _3(r),[JSON.stringify(r)])
+,s=function(e,t,n){let r=h6(t,b.value)
+,i=B(()=>n?e.lists.mine:new e6(r),[JSON.stringify(r)])
 ,a=ha(()=>am(e)[t]).value
 ,o=()=>n||e.bulk.selected.peek().length>0||Date.now()<i.scan.notBefore||void i.load()
 ;return R(()=>(e.lists.readRest=()=>i.readMore(!0),i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value]),R(()=>{let e=t===`follow_up`||!a||i.entries.peek().length===0
-;i.data.peek()&&(u3()||e&&!document.hidden)&&o()
-},[a]),R(()=>d3(o,o3),[i]),i}(e,t,o)
+;i.data.peek()&&(d3()||e&&!document.hidden)&&o()
+},[a]),R(()=>f3(o,s3),[i]),i}(e,t,o)
 ,c=function(e){let t=F(void 0)
 ,{value:n}=e.lists.assigned
 ;return t.current=[...n,t.current].find(t=>t?.mentioned&&t.session===e.chosen.value),t.current?[t.current,...n]:n}(e)
-,l=a(o?p6:50)
+,l=a(o?m6:50)
 ,u=e=>function(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o}=e
-,s=e1(e)
+,s=t1(e)
 ,c=e.agent??e.workbin?.match(/^agent:(.*)/)?.[1]
 ,l=t.state===`late`&&e.status===`waiting`&&ea(e.at).heat===`hot`
 ,u=t.state===`overdue`&&e.overdue
@@ -988,15 +989,15 @@ function h6({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=b
 ,f={tag:s.find(e=>e===t.tag),state:d,queue:a,service:o,agent:c,channel:e.channel??`web`,unit:j(o)?.unit}
 ,p=[n,r,i?.text,a&&O(a),c&&U(c),...s.map(rt)]
 ,h=m(t.text??``).split(/\s+/)
-;return p_.every(e=>!t[e]||t[e]===f[e])&&h.every(e=>m(p.join(` `)).includes(e))}(e,i)
+;return m_.every(e=>!t[e]||t[e]===f[e])&&h.every(e=>m(p.join(` `)).includes(e))}(e,i)
 ,d=t===`open`&&E.value?e.board.value:null
-,f=d?d_(d).filter(u):[]
-,p=d&&i.tag?d_(d).length:0
+,f=d?f_(d).filter(u):[]
+,p=d&&i.tag?f_(d).length:0
 ,h=[...f,...o?c:s.entries.value]
-,g=o6.flatMap(e=>n[e])
-,_=function(e,t){let n=e=>Date.parse(l_(e)??e.inbox?.last_activity??``)||0
-,r=__(e).sort((e,t)=>t1(t)-t1(e)||n(e)-n(t))
-;return g_.map(e=>[e,r.filter(n=>function(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?l_(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}(n,t)===e)]).filter(([,e])=>e.length>0)}(function(e,t){let n=F(t)
+,g=s6.flatMap(e=>n[e])
+,_=function(e,t){let n=e=>Date.parse(u_(e)??e.inbox?.last_activity??``)||0
+,r=e1(e).sort((e,t)=>n1(t)-n1(e)||n(e)-n(t))
+;return __.map(e=>[e,r.filter(n=>function(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?u_(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}(n,t)===e)]).filter(([,e])=>e.length>0)}(function(e,t){let n=F(t)
 ,r=[...t]
 ,i=new Set(e.bulk.selected.value)
 ;for(let{session:e}
@@ -1004,96 +1005,100 @@ of t)i.delete(e);
 return n.current.forEach((t,n)=>{i.delete(t.session)&&!e.isActive(t.session)&&r.splice(n,0,t)
 }),r.push(...e.bulk.restored.filter(({session:e})=>i.has(e))),n.current=r,r}(e,h).filter(e=>u(e)&&!g.includes(e.session)),o)
 ,v=_.flatMap(([,e])=>e)
-,W=c6(e,o?n.finished:[]).filter(e=>u(l6(e))&&!v.some(({session:t})=>t===e.session))
-,L=[...v,...W.map(l6)]
+,W=l6(e,o?n.finished:[]).filter(e=>u(u6(e))&&!v.some(({session:t})=>t===e.session))
+,L=[...v,...W.map(u6)]
 ;pi(()=>{e.lists.viewRows.value=L
 });
-let x=(o||!!d)&&c6(e,g).some(e=>u(l6(e)))
+let x=(o||!!d)&&l6(e,g).some(e=>u(u6(e)))
 ,S=_.some(([,e])=>e.length>l.value)
 ,C=S||s.hasMore.value
 ,w=()=>{l.value+=50,S||s.readMore()
 }
 ,ee=({session:t},n)=>n<l.value||t===e.chosen.value
-;return G(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>G(a6,{class:`entries`,title:Q(`group.${t}`),count:n.length,action:G(g6,{desk:e,group:t,rows:n}),children:n.filter(ee).map(t=>G(c1,{desk:e,entry:t},t.session))},t)),C&&G(H,{bare:!0,small:!0,class:`more`,onClick:w,children:Q(`more`)}),G(u6,{desk:e,part:`finished`,chats:W}),G(_6,{listing:s,view:t,isEmpty:L.length===0&&!C&&!x,omitted:d?d.more.waiting+d.more.open+p:0}),t===`follow_up`&&G(f6,{})]})}
-function g6({desk:e,group:t,rows:n}){if(n.length<2)return null;let r=n.map(({session:e})=>e)
-,i=Q(`select.group.label`,{group:Q(`group.${t}`)})
-;return G(H,{bare:!0,small:!0,class:`select-group`,"aria-label":i,onClick:()=>e.bulk.select(r,!0),children:Q(`select.group`)})}
-function _6({listing:e,view:t,isEmpty:n,omitted:r}){let[i,a]=[e.data.value,e.problem.value]
-;if(a)return G(dt,{text:x()?hi(a):``});let o=[n&&Q(i?h_(b.value)?`empty.filtered`:`empty.${t}`:`loading`),e.hasMore.value&&Q(`checked`,{count:e.entries.value.length}),i?.some(({partial:e})=>e)&&Q(`partial`),r>0&&Q(`omitted`,{count:r})]
+;return G(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>G(o6,{class:`entries`,title:Q(`group.${t}`),count:n.length,action:G(_6,{desk:e,group:t,groups:new Map(_)}),children:n.filter(ee).map(t=>G(l1,{desk:e,entry:t},t.session))},t)),C&&G(H,{bare:!0,small:!0,class:`more`,onClick:w,children:Q(`more`)}),G(d6,{desk:e,part:`finished`,chats:W}),G(eb,{listing:s,view:t,isEmpty:L.length===0&&!C&&!x,omitted:d?d.more.waiting+d.more.open+p:0}),t===`follow_up`&&G(p6,{})]})}
+function _6({desk:e,group:t,groups:n}){let r=n.get(t)??[]
+,i=t===`queued`&&r.some(c_)&&n.get(`waiting`)
+,a=t=>()=>{let n=t.map(({session:e})=>e)
+;e.bulk.select(n,!0)
+}
+,o=Q(`select.group.label`,{group:Q(`group.${t}`)})
+;return G(`div`,{class:`select-group`,children:[i&&G(H,{bare:!0,small:!0,onClick:a([...r,...i]),children:Q(`select.waiting`)}),r.length>1&&G(H,{bare:!0,small:!0,"aria-label":o,onClick:a(r),children:Q(`select.group`)})]})}
+function eb({listing:e,view:t,isEmpty:n,omitted:r}){let[i,a]=[e.data.value,e.problem.value]
+;if(a)return G(dt,{text:x()?hi(a):``});let o=[n&&Q(i?g_(b.value)?`empty.filtered`:`empty.${t}`:`loading`),e.hasMore.value&&Q(`checked`,{count:e.entries.value.length}),i?.some(({partial:e})=>e)&&Q(`partial`),r>0&&Q(`omitted`,{count:r})]
 ;return G(`p`,{class:`remarks`,"aria-live":`polite`,children:o.filter(Boolean).join(` `)})}
-var eb=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
-;function tb(){let[e,t]=[b.value,function(){let{queues:e=[],services:t=[],channels:n=[],agents:r=[],units:i=[]}=h.value??{}
+var tb=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
+;function nb(){let[e,t]=[b.value,function(){let{queues:e=[],services:t=[],channels:n=[],agents:r=[],units:i=[]}=h.value??{}
 ,a=$.value!==`mine`||E.value
-;return{state:eb.map(e=>({value:e,label:Q(`status.${e}`,{time:ne(na.value)})})),queue:e.map(({queue:e})=>({value:e,label:O(e)})),service:t.map(({service:e})=>({value:e,label:v(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:lt(e)}))],agent:a?r.map(e=>({value:e.agent,label:_i(e)})):[],unit:i.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:c().map(e=>({value:e,label:rt(e)}))}}()]
+;return{state:tb.map(e=>({value:e,label:Q(`status.${e}`,{time:ne(na.value)})})),queue:e.map(({queue:e})=>({value:e,label:O(e)})),service:t.map(({service:e})=>({value:e,label:v(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:lt(e)}))],agent:a?r.map(e=>({value:e.agent,label:_i(e)})):[],unit:i.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:c().map(e=>({value:e,label:rt(e)}))}}()]
 ,n=e.text??``
 ,r=()=>y({..._p(`all`),q:n.trim()},{step:!0})
-;return G(V,{children:[G(`div`,{class:`find`,role:`search`,children:[G(ia,{}),G(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>y({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),G(d,{label:Q(`filter`),icon:sn,class:`bare`,form:!0,lazy:!0,children:G(`form`,{children:p_.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&oi.value?G(si,{label:Q(`filter.agent`),choices:t.agent,chosen:U(e[n]??``),onChange:e=>y({agent:e})},n):G(pa,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>y({[n]:e.value})},n))})})]}),G(`div`,{class:`chips`,children:[p_.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?U:String)(e[n]??``)
-;return G(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>y({[n]:``}),children:[r,G(k,{size:`small`})]},n)}),p_.some(t=>e[t])&&G(pp,{}),n!==``&&G(H,{small:!0,icon:ia,onClick:r,children:Q(`search.all`)})]})]})}
-function nb({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
+;return G(V,{children:[G(`div`,{class:`find`,role:`search`,children:[G(ia,{}),G(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>y({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),G(d,{label:Q(`filter`),icon:sn,class:`bare`,form:!0,lazy:!0,children:G(`form`,{children:m_.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&oi.value?G(si,{label:Q(`filter.agent`),choices:t.agent,chosen:U(e[n]??``),onChange:e=>y({agent:e})},n):G(pa,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>y({[n]:e.value})},n))})})]}),G(`div`,{class:`chips`,children:[m_.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?U:String)(e[n]??``)
+;return G(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>y({[n]:``}),children:[r,G(k,{size:`small`})]},n)}),m_.some(t=>e[t])&&G(pp,{}),n!==``&&G(H,{small:!0,icon:ia,onClick:r,children:Q(`search.all`)})]})]})}
+function rb({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
 ;pi(()=>e.bulk.clear(),[n]);
 let{value:r}=e.offers
 ,i=function(e){let t=a(!1)
 ,n=F(e.order.peek())
 ,r=F(void 0)
 ,{value:i}=e.order
-;n.current=t.value?function(e,t){let n=new Set(e6.flatMap(e=>t[e]))
-,r=new Set(e6.flatMap(t=>e[t]))
+;n.current=t.value?function(e,t){let n=new Set(t6.flatMap(e=>t[e]))
+,r=new Set(t6.flatMap(t=>e[t]))
 ,i=i=>[...e[i].filter(e=>n.has(e)),...t[i].filter(e=>!r.has(e))]
 ;return{waiting:i(`waiting`),answered:i(`answered`),filing:i(`filing`),finished:i(`finished`)}}(n.current,i):i;
 let o=()=>{clearTimeout(r.current),t.value=!1
 }
-,s=()=>{clearTimeout(r.current),r.current=setTimeout(o,s6),t.value=!0
+,s=()=>{clearTimeout(r.current),r.current=setTimeout(o,c6),t.value=!0
 }
 ;R(()=>o,[]);
 let c={onPointerMove:s,onPointerLeave:o,onFocusIn:s,onFocusOut:o}
 ;return{order:n.current,handlers:c}}(e)
-;return G(`aside`,{class:`lines`,"aria-label":K(`list.title`),children:[G(`h1`,{class:`unseen`,children:K(`list.title`)}),G(r4,{desk:e,onCommands:t}),G(`p`,{class:`unseen`,role:`alert`,children:r[0]&&eu(r[0],`notify.offer`)}),G(rb,{desk:e}),G(om,{desk:e}),G(i4,{desk:e}),G(ib,{desk:e}),G(`ul`,{class:`offers`,"aria-label":K(`offer.title`),children:r.map((t,n)=>G(tu,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),G(d6,{desk:e,calm:i}),n===`all`?G(sp,{desk:e}):G(V,{children:[G(tb,{}),G(h6,{desk:e,view:n,calm:i},n)]}),G(np,{desk:e})]})}
-function rb({desk:e}){let t=[...e.held.value.filter(({facts:e})=>iu(e.value)).map(({name:e})=>K(`sheet.overdue`,{name:T(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>K(`notify.reply`,{name:T(q(e,t))}))]
+;return G(`aside`,{class:`lines`,"aria-label":K(`list.title`),children:[G(`h1`,{class:`unseen`,children:K(`list.title`)}),G(i4,{desk:e,onCommands:t}),G(`p`,{class:`unseen`,role:`alert`,children:r[0]&&eu(r[0],`notify.offer`)}),G(ib,{desk:e}),G(om,{desk:e}),G(a4,{desk:e}),G(ab,{desk:e}),G(`ul`,{class:`offers`,"aria-label":K(`offer.title`),children:r.map((t,n)=>G(tu,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),G(f6,{desk:e,calm:i}),n===`all`?G(sp,{desk:e}):G(V,{children:[G(nb,{}),G(g6,{desk:e,view:n,calm:i},n)]}),G(np,{desk:e})]})}
+function ib({desk:e}){let t=[...e.held.value.filter(({facts:e})=>iu(e.value)).map(({name:e})=>K(`sheet.overdue`,{name:T(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>K(`notify.reply`,{name:T(q(e,t))}))]
 ;return G(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
-function ib({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
+function ab({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
 ,n=[...e.conversations.value.values()].filter(n=>!n.isHeld&&n!==e.current.value&&t(n))
 ;return G(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>G(H,{small:!0,icon:gn,onClick:()=>e.choose(t),children:G(`span`,{class:`cut`,children:K(`list.rejected`,{name:T(n)})})},t))})}
-var ab=2
-,ob=({frame:e})=>e.op===`send`||e.op===`note`
-;function sb({desk:e}){let{value:t}=e.own
+var ob=2
+,sb=({frame:e})=>e.op===`send`||e.op===`note`
+;function cb({desk:e}){let{value:t}=e.own
 ,n=t?.load??0
 ,r=t?.work?.map(({work:e,weight:t})=>`${T(e)} (${t})`).join(`, `)
-,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(ob).length,0)
-,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,ab)
+,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(sb).length,0)
+,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,ob)
 ;return G(V,{children:[t&&G(`span`,{children:[G(`b`,{children:n}),` `,K(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&G(`span`,{class:`cut`,children:K(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>G(`span`,{children:[O(e),`:`,` `,t?K(`status.line`,{count:t,time:n?er(et(n)):``}):K(`status.nobody`)]},e)),!cn.value&&G(V,{children:[i>0&&G(`span`,{children:K(`status.unsent`,{count:i})}),G(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:K(`status.try`)})]}),od.value&&ef.value!==`off`&&G(`span`,{class:`mute`,children:K(`status.mute`)})]})}
-function cb({desk:e}){let t=e.own.value?.state===`ready`
+function lb({desk:e}){let t=e.own.value?.state===`ready`
 ,n=e.lists.listed.value.length>0||Object.values(am(e)).some(Boolean)
 ,r=e.board.value?.queues.reduce((e,{waiting:t})=>e+t,0)
 ,[i]=e.offers.value
-;return i?G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(ub,{}),G(`h2`,{children:eu(i,`title.offer`)}),G(`p`,{children:K(`empty.offer`,{key:Y(`accept`)})})]})}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(ub,{}),G(`h2`,{children:r?K(`empty.queued`,{count:r}):K(n||r===void 0?`empty.some`:`empty.nobody`)}),G(`p`,{children:K(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&G(H,{primary:!0,onClick:()=>{tf(),e.go(`ready`)
+;return i?G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(db,{}),G(`h2`,{children:eu(i,`title.offer`)}),G(`p`,{children:K(`empty.offer`,{key:Y(`accept`)})})]})}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(db,{}),G(`h2`,{children:r?K(`empty.queued`,{count:r}):K(n||r===void 0?`empty.some`:`empty.nobody`)}),G(`p`,{children:K(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&G(H,{primary:!0,onClick:()=>{tf(),e.go(`ready`)
 },children:K(`own.go`)})]})})}
-function lb({desk:e,session:t}){let{value:n}=e.visits.reading
+function ub({desk:e,session:t}){let{value:n}=e.visits.reading
 ,r=n?.problem.value
 ,i=e.lists.entryOf(t)
 ,a=i?.readable===!1
 ,o=r?.code===`session_erased`?`erased`:`gone`
 ,s=i?q(i.nick,t):Q(`conversation`)
-;return G(`section`,{class:`sheet wide`,"aria-label":s,children:[G(`header`,{children:[G(hv,{desk:e}),G(`h2`,{class:`cut`,dir:`auto`,children:s})]}),G(`div`,{class:`empty`,children:[G(`p`,{role:`status`,children:Q(a?`unreadable`:r||!n?o:`loading`)}),a&&G(H,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
-var ub=()=>G(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[G(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),G(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),G(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),G(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),G(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
-,db=5e3
-,fb=D(!1)
-,pb=P(()=>!oi.value||fb.value||$.value===`open`||$.value===`all`)
-;function mb(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:pb.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
+;return G(`section`,{class:`sheet wide`,"aria-label":s,children:[G(`header`,{children:[G(gv,{desk:e}),G(`h2`,{class:`cut`,dir:`auto`,children:s})]}),G(`div`,{class:`empty`,children:[G(`p`,{role:`status`,children:Q(a?`unreadable`:r||!n?o:`loading`)}),a&&G(H,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
+var db=()=>G(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[G(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),G(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),G(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),G(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),G(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
+,fb=5e3
+,pb=D(!1)
+,mb=P(()=>!oi.value||pb.value||$.value===`open`||$.value===`all`)
+;function hb(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:mb.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
 }
-var hb
-;async function gb(){let{services:e,revision:t}=h.peek()??{}
-;if(!e?.some(mr)||t&&t===hb)return;let n=await N(`GET /v1/workbins`,{query:oi.peek()?{agents:`none`}:{}}).catch(()=>null)
-;n&&([i.value,hb]=[n.workbins,t])
+var gb
+;async function _b(){let{services:e,revision:t}=h.peek()??{}
+;if(!e?.some(mr)||t&&t===gb)return;let n=await N(`GET /v1/workbins`,{query:oi.peek()?{agents:`none`}:{}}).catch(()=>null)
+;n&&([i.value,gb]=[n.workbins,t])
 }
-async function _b({socket:e,lists:t,board:n}){let r=oi.peek()&&n.peek()!==null
-;r&&(mb(e),await gr(Math.random()*db),e.state.peek()!==`connected`)||(await po(),r||mb(e),await gb(),t.refresh(r?[0]:void 0))
+async function e8({socket:e,lists:t,board:n}){let r=oi.peek()&&n.peek()!==null
+;r&&(hb(e),await gr(Math.random()*fb),e.state.peek()!==`connected`)||(await po(),r||hb(e),await _b(),t.refresh(r?[0]:void 0))
 }
-var e8=class extends Error{}
-;function t8(e){let{code:t}=e
+var t8=class extends Error{}
+;function n8(e){let{code:t}=e
 ;return t===`unread_messages`?Q(`failed.unread`):t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):z(e)}
-var n8=e=>e instanceof e8?e.message:hi(e,t8)
-,r8=4
-,i8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.running=Promise.resolve(),this.selectedAt=0,this.seen=new Map,this.rows=e
+var r8=e=>e instanceof t8?e.message:hi(e,n8)
+,i8=4
+,a8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.running=Promise.resolve(),this.selectedAt=0,this.seen=new Map,this.rows=e
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.restored=[],this.selected.value=[],this.isRunning||(this.total.value=0)
@@ -1107,7 +1112,7 @@ let i=this.selected.value.filter(e=>!n.has(e))
 }
 restore(e){this.restored=e,this.selected.value=e.map(({session:e})=>e)
 }
-asSelected(e){return{...e,seq:this.seen.get(e.session)??e.seq}}
+asSelected(e){return{...e,seq:this.seen.get(e.session)||e.seq}}
 run(e,t,n=1){this.results.value=[],this.total.value=e.length;
 let r=e.map(e=>this.asSelected(e)).values()
 ,{selectedAt:i}=this
@@ -1116,14 +1121,14 @@ stop(){this.total.value=Math.min(this.total.value,this.results.value.length+1)
 }
 async undo(e){this.stop(),await this.running;
 let t=this.results.value.filter(({isUndoable:e})=>e).map(({entry:e})=>e)
-;t.length>0&&await this.run(t.reverse(),e,r8)
+;t.length>0&&await this.run(t.reverse(),e,i8)
 }
 async runEach(e,t){for(let n
- of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:n8(e)}))
+ of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:r8(e)}))
 ;this.results.value=[...this.results.value,e],e.isDone&&this.select([n.session],!1)
 }}
 }
-;function a8(e,t){if(e.awaitsUploads.peek())return;let n=t=>e.facts.value.phase===`open`&&e.model.outbox.value.some(({frame:e,state:n})=>e.op===`send`&&n===t)
+;function o8(e,t){if(e.awaitsUploads.peek())return;let n=t=>e.facts.value.phase===`open`&&e.model.outbox.value.some(({frame:e,state:n})=>e.op===`send`&&n===t)
 ,r=()=>n(`refused`)||!!e.model.files?.uploads.value.some(({error:e})=>e)
 ,i=()=>!r()&&(e.isSending.value||n(`sending`)||!!e.draft(`uploads`).value||!!e.model.files?.uploads.value.length)
 ,a=()=>{r()?e.trouble.value=K(`finish.fileFailed`):t()
@@ -1135,29 +1140,29 @@ let s=S(()=>{i()||queueMicrotask(()=>{s(),e.awaitsUploads.value&&(e.awaitsUpload
 })
 })
 }
-var o8=30
-,s8=3e3
-,c8=5
-,l8=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
-,u8=class{constructor(e){this.since=D(null),this.isOutdated=!1,this.isReading=!1,this.read=e
+var s8=30
+,c8=3e3
+,l8=5
+,u8=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
+,d8=class{constructor(e){this.since=D(null),this.isOutdated=!1,this.isReading=!1,this.read=e
 }
 async refresh(){if(this.isOutdated=!0,!this.isReading){this.isReading=!0;
 for(let e=0
-;this.isOutdated&&e<=c8;){await new Promise(t=>setTimeout(t,e?s8:o8)),this.isOutdated=!1;
+;this.isOutdated&&e<=l8;){await new Promise(t=>setTimeout(t,e?c8:s8)),this.isOutdated=!1;
 try{this.since.value=await this.read(),e=0
 }catch{this.isOutdated=!0,e+=1
 }}this.isReading=!1
 }}
 }
-,d8=e=>N(`GET /v1/sessions/{session}`,{path:{session:e}})
-,f8=[`data`,`delivery_target_added`,`delivery_target_removed`]
-,p8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
-,m8=class{constructor(e,t,n){this.fresh=D(void 0),this.past=D(null),this.dialog=D(null),this.trouble=D(``),this.isSending=D(!1),this.awaitsUploads=D(!1),this.pinned=D(0),this.reportedSeen=0,this.canSnoozeLive=D(!1),this.seen=D(0),this.next=nu,this.session=e,this.store=t.store,this.agent=t.agent,this.source=D(n),this.to=D(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
+,f8=e=>N(`GET /v1/sessions/{session}`,{path:{session:e}})
+,p8=[`data`,`delivery_target_added`,`delivery_target_removed`]
+,m8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
+,h8=class{constructor(e,t,n){this.fresh=D(void 0),this.past=D(null),this.dialog=D(null),this.trouble=D(``),this.isSending=D(!1),this.awaitsUploads=D(!1),this.pinned=D(0),this.reportedSeen=0,this.canSnoozeLive=D(!1),this.seen=D(0),this.next=nu,this.session=e,this.store=t.store,this.agent=t.agent,this.source=D(n),this.to=D(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
 let r=sr.now()
 ,i=()=>n!==`record`&&!this.next.inbox&&!this.next.isClosed
-,a=new u8(async()=>{let n=i()&&(t.conversations?.peek().has(e)??!0)?await(t.readStatus??d8)(e):{}
+,a=new d8(async()=>{let n=i()&&(t.conversations?.peek().has(e)??!0)?await(t.readStatus??f8)(e):{}
 ;return this.canSnoozeLive.value=!!n.can_snooze,n.waiting_since??null})
-,o=o=>{n!==`record`&&Date.parse(o.at)>=r&&(p8.includes(o.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),o.type===`linked`&&o.relation===`merged_from`&&function(e,t,n){for(let r
+,o=o=>{n!==`record`&&Date.parse(o.at)>=r&&(m8.includes(o.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),o.type===`linked`&&o.relation===`merged_from`&&function(e,t,n){for(let r
  of[`all`,`staff`]){let[i,a]=[new tg(e.store,`session.${t}.draft`,r),e.written(r)]
 ;if(!i.parts.some(Boolean))continue;let o=_h(a.cc(n),i.cc({}))
 ;i.quote.value=``,a.restore(i.parts),r===`all`&&a.change({cc:o}),i.clear()
@@ -1171,7 +1176,7 @@ let s=o.type===`message_redacted`&&o.field?this.model.eventList:[o]
 ,l=(t.by_staff??a[`system.started_by`])===n
 ;return{...nu,service:e,channel:r,unit:s,thread:c,contact:i,data:a,identity:o,isOwnStart:l}}case`joined`:return du(e,t.party,n);case`left`:return fu(e,t,n);case`away`:case`back`:return{...e,here:gu(e.here,t.party,{away:t.type===`away`})};case`message`:return pu(e,t);case`notice`:return hu(e,t);case`attachment_pending`:return pu(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return su(e,t.of,t.text,t.seq);case`message_deleted`:return su(e,t.of,``);case`message_redacted`:return t.field?e:cu(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:_u(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?ou({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return lu(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
 ;return{...e,isClosed:!0,phase:t,since:null,closesAt:null,parked:null,overdue:null,completing:null}}case`concluded`:{let r=t.agent===e.assigned?{...e,assigned:``}:e
-;return t.agent===n?ou(r,t.at):r}case`stopped`:return ou(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return uu(e,t,n);default:return t.type,e}}(e,n,t.agent),this.next),i()&&((o.type===`notice`?o.kind===`file`||o.kind===`url`:l8.includes(o.type))||f8.includes(o.type))&&a.refresh()
+;return t.agent===n?ou(r,t.at):r}case`stopped`:return ou(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return uu(e,t,n);default:return t.type,e}}(e,n,t.agent),this.next),i()&&((o.type===`notice`?o.kind===`file`||o.kind===`url`:u8.includes(o.type))||p8.includes(o.type))&&a.refresh()
 }
 ;this.model=n===`record`?ic(e,{onEvent:o}):t.socket.open(e,{serverStarts:n===`assigned`,onEvent:o});
 let s=P(()=>this.model.events.value.length?this.next:nu)
@@ -1217,12 +1222,12 @@ get canPark(){let{value:e}=this.facts
 ;return X(e)&&!!(e.inbox||t?.async||n||this.canSnoozeLive.value)}
 park(e={}){this.request({op:`park`,after:this.lastShown,...e})
 }
-complete({after:e=this.lastShown,with_reply:t,...n}={}){a8(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
+complete({after:e=this.lastShown,with_reply:t,...n}={}){o8(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
 ;this.request({op:`conclude`,after:e,...r,...n})
 })
 }
 close(){let e=this.lastShown
-;a8(this,()=>this.request({op:`close`,after:e}))
+;o8(this,()=>this.request({op:`close`,after:e}))
 }
 async readLateEvents(){for(let e
  of await fc(this.session))e.seq>this.lastShown&&this.model.receive({event:e});
@@ -1250,12 +1255,12 @@ news(){let{customer:e,read:t,consults:n}=this.facts.value
 ;(o.type===`attachment_pending`||ls(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
 }return a}
 }
-,h8=[200,1500]
-,g8=3e4
-,_8=class{constructor(e){this.mine=new _3([{view:`mine`}]),this.assigned=P(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!s_(e)))),this.unread=P(()=>this.assigned.value.filter(e=>c_(e,this.desk.agent))),this.liveRows=D([]),this.viewRows=D([]),this.listed=P(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
+,g8=[200,1500]
+,_8=3e4
+,ex=class{constructor(e){this.mine=new e6([{view:`mine`}]),this.assigned=P(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!s_(e)))),this.unread=P(()=>this.assigned.value.filter(e=>l_(e,this.desk.agent))),this.liveRows=D([]),this.viewRows=D([]),this.listed=P(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
 ;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.readRest=async()=>{},this.revision=D(0),this.refreshes=[],this.chosenRow=0,this.desk=e
 }
-start(){let e=d3(()=>void this.mine.load(),g8)
+start(){let e=f3(()=>void this.mine.load(),_8)
 ,t=this.desk.chosen.subscribe(e=>{let t=this.listed.peek().findIndex(({session:t})=>t===e)
 ;this.chosenRow=Math.max(0,t)
 })
@@ -1264,7 +1269,7 @@ for(let e
  of this.refreshes)clearTimeout(e);
 this.mine.cancel()
 }}
-refresh(e=h8){if(this.desk.only)return;for(let e
+refresh(e=g8){if(this.desk.only)return;for(let e
  of this.refreshes)clearTimeout(e);
 let t=()=>{this.revision.value+=1,this.mine.load()
 }
@@ -1276,37 +1281,37 @@ near(e,t=!1){let n=this.listed.value.map(({session:e})=>e)
 ,i=r<0?this.chosenRow+Math.min(0,e):r+e
 ;return t?n[e-1]:n[(i+n.length)%n.length]}
 }
-,ex=2e3
-,tx=class{constructor(){this.all=D([]),this.told=new Set
+,tx=2e3
+,nx=class{constructor(){this.all=D([]),this.told=new Set
 }
 add(e){this.told.add(e.reservation);
 let t=this.all.value.find(({reservation:t})=>t===e.reservation)
 ,n=[...this.without(e.reservation),{...e,heard:t?.heard??sr.now()}]
-;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-sr.now()+ex)
+;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-sr.now()+tx)
 }
 end(e){this.all.value.some(t=>t.reservation===e)&&(this.all.value=this.without(e))
 }
 proveAgain(){this.told=new Set,setTimeout(()=>{this.all.value=this.all.value.filter(({reservation:e})=>this.told.has(e))
-},ex)
+},tx)
 }
 without(e){return this.all.value.filter(t=>t.reservation!==e)}
 }
-,nx=300
-,rx=500
-,ix=20
-,ax=6e4
-,ox=6e5
-;async function sx(e){let t={session:e.session}
+,rx=300
+,ix=500
+,ax=20
+,ox=6e4
+,sx=6e5
+;async function cx(e){let t={session:e.session}
 ;try{for(let n=0
 ,r=0
-;n<ix;n+=1){let{events:n,more:i,next:a}=await N(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:rx,wait:0}})
+;n<ax;n+=1){let{events:n,more:i,next:a}=await N(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:ix,wait:0}})
 ;if(e instanceof nt&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
 }return!1}catch(e){return _(e)}}
-var cx=class{constructor(e){this.allAt=Date.now(),this.desk=e
+var lx=class{constructor(e){this.allAt=Date.now(),this.desk=e
 }
 start(){let e=this.watchChosenRow()
-,t=d3(()=>{this.allFinished(),ue()
-},ox)
+,t=f3(()=>{this.allFinished(),ue()
+},sx)
 ;return()=>{e(),t()
 }}
 watchChosenRow(){let{desk:e}=this
@@ -1316,27 +1321,27 @@ watchChosenRow(){let{desk:e}=this
  of[0,li])setTimeout(()=>void ce(r.session),e)
 })}
 async now(e){let t=this.desk.conversations.peek().get(e)
-;t&&t.source.peek()!==`record`&&!au(t.facts.peek())&&await sx(t.model)&&ge(e)
+;t&&t.source.peek()!==`record`&&!au(t.facts.peek())&&await cx(t.model)&&ge(e)
 }
 soon(e){setTimeout(()=>void this.now(e),li)
 }
-allFinished(){if(Date.now()-this.allAt<ax)return;this.allAt=Date.now();
+allFinished(){if(Date.now()-this.allAt<ox)return;this.allAt=Date.now();
 for(let e
  of this.desk.order.peek().finished)this.now(e);
 let e=this.desk.current.peek()
 ;e?.source.peek()===`record`?this.desk.visits.load():e&&!e.isHeld&&e.facts.peek().isClosed&&this.now(e.session)
 }
 }
-,lx=6048e5
-,ux=3e4
-,dx=3e3
-,fx=class{constructor(e){this.reading=D(null),this.released=new Set,this.idle=new Set,this.desk=e
+,ux=6048e5
+,dx=3e4
+,fx=3e3
+,px=class{constructor(e){this.reading=D(null),this.released=new Set,this.idle=new Set,this.desk=e
 }
 start(){let{desk:e}=this
 ;for(let t
  of e.store.keys(`session.`)){let[,n,r,i]=t.split(`.`)
 ;n&&(r===`out`||i===`uploads`)&&e.open(n,`visit`)
-}let t=setInterval(()=>this.releaseIdle(),dx)
+}let t=setInterval(()=>this.releaseIdle(),fx)
 ,n=e.chosen.subscribe(()=>this.load())
 ;return()=>{clearInterval(t),n(),this.reading.peek()?.cancel()
 }}
@@ -1368,31 +1373,31 @@ for(let[e,r]
 of n)t.set(e,r)
 }
 }
-,px=10
-,mx=3e3
-,hx=class{constructor(e,t=null){this.conversations=D(new Map),this.own=D(null),this.wanted=D(null),this.board=D(null),this.trouble=D(``),this.chosen=P(()=>this.only??b.value.open?.toLowerCase()??null),this.current=P(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=P(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new tx,this.offers=this.offered.all,this.lists=new _8(this),this.bulk=new i8(()=>this.lists.listed.peek()),this.visits=new fx(this),this.newMessage=D(null),this.pulling=D(new Set),this.since=Date.now(),this.rechecks=new cx(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new ur(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new ur(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ta(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=function(e){let t
+,mx=10
+,hx=3e3
+,gx=class{constructor(e,t=null){this.conversations=D(new Map),this.own=D(null),this.wanted=D(null),this.board=D(null),this.trouble=D(``),this.chosen=P(()=>this.only??b.value.open?.toLowerCase()??null),this.current=P(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=P(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new nx,this.offers=this.offered.all,this.lists=new ex(this),this.bulk=new a8(()=>this.lists.listed.peek()),this.visits=new px(this),this.newMessage=D(null),this.pulling=D(new Set),this.since=Date.now(),this.rechecks=new lx(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new ur(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new ur(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ta(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=function(e){let t
 ;return P(()=>{let n=e()
-;return t=t&&e6.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}(()=>function(e){let t=t=>e.filter(({facts:e})=>t6(e)===t).sort((e,n)=>n6[t](e.facts,n.facts)).map(({session:e})=>e)
+;return t=t&&t6.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}(()=>function(e){let t=t=>e.filter(({facts:e})=>n6(e)===t).sort((e,n)=>r6[t](e.facts,n.facts)).map(({session:e})=>e)
 ;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
 for(let e
  of this.tab.get(`finished`)??[])this.open(e,`own`);
 this.ends.push(S(()=>this.keepFinished(this.order.value.finished)),function(e){return S(()=>{let{value:t}=e.current
 ;if(!t||!ed.value||e.socket.state.value!==`connected`)return;t.model.events.value;
 let n=setTimeout(async()=>{t.look(),await t.markSeen().catch(()=>!1)&&e.lists.refresh()
-},nx)
+},rx)
 ;return()=>clearTimeout(n)})}(this),ae(e=>this.closeErased(e)),ed.subscribe(e=>void(e&&this.rechecks.allFinished())),S(()=>{ed.value&&w(()=>this.current.value?.unread.value&&this.current.value.open())
 }))
 }
-start(){this.ends.push(this.visits.start(),this.rechecks.start(),(e=>pb.subscribe(()=>mb(e)))(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&po()))),function(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
+start(){this.ends.push(this.visits.start(),this.rechecks.start(),(e=>mb.subscribe(()=>hb(e)))(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&po()))),function(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
 ,r=Date.now()
 ;for(let e
  of t())n[e]=r;
 for(let t
  of e.keys(`session.`)){let i=t.split(`.`)[1]??``
-;n[i]??=r,r-n[i]>lx&&e.remove(t)
+;n[i]??=r,r-n[i]>ux&&e.remove(t)
 }let i=new Set(e.keys(`session.`).map(e=>e.split(`.`)[1]))
 ;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),ar()
-},ux)
+},dx)
 }(this.store,()=>this.conversations.value.keys())
 }
 stop(){for(let e
@@ -1400,7 +1405,7 @@ stop(){for(let e
 this.socket.stop()
 }
 time(){return sr.now()}
-get isSettled(){return Date.now()-this.since>mx}
+get isSettled(){return Date.now()-this.since>hx}
 get isServing(){let{value:e}=this.own
 ;return e?.state!==`not_ready`||e.busy>0||this.wanted.value===`ready`}
 get wantsToWrite(){return this.chosenFrom!==!1&&(this.chosenFrom===nd||document.activeElement===document.body)}
@@ -1420,7 +1425,7 @@ let n=this.chosen.peek()
 }}
 showAssigned(e,t=this.chosen.peek()){this.open(e,`own`),t===this.chosen.peek()&&this.choose(e),this.lists.refresh()
 }
-chooseLiveChat(e=e6.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!gp()&&this.choose(e,!1)
+chooseLiveChat(e=t6.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!gp()&&this.choose(e,!1)
 }
 accept({reservation:e,session:t}){this.offered.end(e);
 let{model:n}=this.open(t,`assigned`)
@@ -1446,16 +1451,16 @@ closeIfParked({session:e,facts:t,unsent:n,model:r}){let{phase:i,parked:a}=t.peek
 }
 open(e,t){let n=this.conversations.value.get(e)
 ;if(n&&(t===`assigned`||t===`own`)&&n.source.peek()===`visit`&&(n.source.value=t),n&&(t===`record`||n.source.peek()!==`record`))return n;this.visits.released.delete(e);
-let r=new m8(e,this,t)
+let r=new h8(e,this,t)
 ;return this.conversations.value=new Map(this.conversations.value).set(e,r),t===`assigned`&&this.watchRefusal(r),r}
 watchRefusal({session:e,model:t}){let n=S(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
 ;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=z(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
 })
 })
 }
-onConnect(){this.since=Date.now(),this.offered.proveAgain(),_b(this);
+onConnect(){this.since=Date.now(),this.offered.proveAgain(),e8(this);
 let e=new Set(this.conversations.value.keys())
-;setTimeout(()=>this.settle(e),mx)
+;setTimeout(()=>this.settle(e),hx)
 }
 settle(e){if(this.socket.state.value===`connected`){for(let{session:t,model:n}
 of this.held.value)e.has(t)&&n.thread.seq===0&&n.thread.outbox.length===0&&this.close(t);
@@ -1471,14 +1476,14 @@ else if(e.board){let t=this.board
 }else if(e.event&&e.session){if(this.visits.released.has(e.session)&&e.event.seq>1)return;let t=this.open(e.session,`assigned`)
 ;this.chooseLiveChat(e.session),t.model.receive(e)
 }}
-keepFinished(e){this.tab.set(`finished`,e.slice(0,px));
+keepFinished(e){this.tab.set(`finished`,e.slice(0,mx));
 for(let t
- of e.slice(px))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
+ of e.slice(mx))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
 }
 }
-;function gx(){let e=di.value?.agent
-,{value:t}=i3
-,n=B(()=>di.value?new hx(di.value,t):null,[e,t])
+;function _x(){let e=di.value?.agent
+,{value:t}=a3
+,n=B(()=>di.value?new gx(di.value,t):null,[e,t])
 ;return R(()=>{if(!n)return;n.start(),!t&&W.get(`push`)&&M(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
 ;return{resumePush:e}},__vite__mapDeps([47,43,1,2]),import.meta.url).then(({resumePush:e})=>e());
 let e=t?void 0:function(e){let t=new md(e.agent)
@@ -1538,8 +1543,8 @@ of r){let r=n.get(e)
 r.abort(),t.stop()
 }}(n)
 ;return()=>{e?.(),n.stop()
-}},[n]),n?t?G(a3,{desk:n,session:t},t):G(_x,{desk:n},e):G(ul,{})}
-function _x({desk:e}){let t=a(null)
+}},[n]),n?t?G(o3,{desk:n,session:t},t):G(e5,{desk:n},e):G(ul,{})}
+function e5({desk:e}){let t=a(null)
 ,n=a(!1)
 ,r=a(null)
 ,i=a(!1)
@@ -1548,33 +1553,33 @@ function _x({desk:e}){let t=a(null)
 ,c=$.value===`contacts`
 ,l=ha(()=>$.value===`all`&&!!b.value.item).value
 ,u=!s&&!l&&!c
-,d=B(()=>({showCommands:()=>t.value=t.value?null:o4(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
+,d=B(()=>({showCommands:()=>t.value=t.value?null:s4(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
 ,f=ha(()=>oi.value&&!!e.board.value?.waiting.length).value
-;pt(()=>{fb.value=t.value!==null
-}),R(()=>{f&&t.peek()&&(t.value=o4(e,d))
+;pt(()=>{pb.value=t.value!==null
+}),R(()=>{f&&t.peek()&&(t.value=s4(e,d))
 },[f]),R(()=>{let t=t=>{let n=t.target
 ,r=n.matches(`input, textarea, select, [contenteditable]`)
 ,a=t.defaultPrevented||t.isComposing?null:gl(t)
 ;if(!a||a.name===`keys`&&r)return;let o=document.querySelector(`dialog[open], :popover-open`)!==null
 ,s=a.name===`finish`&&n.closest(`form.conclude`)
-;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),c4(a,e,d)&&t.preventDefault())
+;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),l4(a,e,d)&&t.preventDefault())
 }
 ;return window.addEventListener(`keydown`,t),()=>window.removeEventListener(`keydown`,t)},[e]);
 let p=F(null)
 ;return pi(()=>{i.value=!1,!s&&document.activeElement===document.body&&p.current?.focus(),p.current=document.querySelector(`.line[data-session="${CSS.escape(s??``)}"]`),p.current?.scrollIntoView({block:`nearest`})
 },[s]),R(()=>{eo.peek()&&s&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(s))
-},[eo.value]),G(C,{page:c?`contacts`:`inbox`,socket:e.socket,status:G(sb,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[G(`main`,{class:u?`shows-list`:``,children:[G(nb,{desk:e,onCommands:d.showCommands}),l?G(cp,{}):c?G(dp,{opened:r}):o?G(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[G(u2,{desk:e,one:o,onPerson:()=>d.showPerson()}),G(n3,{desk:e,one:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?G(lb,{desk:e,session:s}):G(cb,{desk:e}),G(u4,{desk:e})]}),t.value&&G(_f,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
+},[eo.value]),G(C,{page:c?`contacts`:`inbox`,socket:e.socket,status:G(cb,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[G(`main`,{class:u?`shows-list`:``,children:[G(rb,{desk:e,onCommands:d.showCommands}),l?G(cp,{}):c?G(dp,{opened:r}):o?G(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[G(d2,{desk:e,one:o,onPerson:()=>d.showPerson()}),G(r3,{desk:e,one:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?G(ub,{desk:e,session:s}):G(lb,{desk:e}),G(d4,{desk:e})]}),t.value&&G(_f,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
 },onClose:()=>t.value=null}),r.value&&G(il,{summary:r.value,conversation:o&&e.isActive(o.session)?{session:o.session,name:o.name}:void 0,actions:G(ao,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
 }}),onOpen:({session:t})=>{r.value=null,e.choose(t)
 },onClose:()=>r.value=null}),e.newMessage.value&&G(mf,{desk:e,recipient:e.newMessage.value}),n.value&&G(gf,{onClose:()=>n.value=!1})]})}
-var e5=520
-;function t5({height:e,scale:t}){let n=gp()&&e*t<e5
+var t5=520
+;function n5({height:e,scale:t}){let n=gp()&&e*t<t5
 ;document.body.classList.toggle(`short`,n),document.body.style.setProperty(`--visible-height`,n?`${e*t}px`:null),n&&t===1&&scrollTo(0,0)
 }
-function n5(){let e=window.visualViewport
-;if(e){t5(e);
+function r5(){let e=window.visualViewport
+;if(e){n5(e);
 for(let t
- of[`resize`,`scroll`])e.addEventListener(t,()=>t5(e))
+ of[`resize`,`scroll`])e.addEventListener(t,()=>n5(e))
 }navigator.serviceWorker?.addEventListener(`message`,({data:e})=>y({..._p(`mine`),open:e.open},{step:!0}))
 }
-export{tg as A,_p as B,hg as C,gg as D,fg as E,gm as F,ll as G,Q as H,mm as I,hl as J,pl as K,um as L,fh as M,ih as N,dg as O,_m as P,sm as R,h_ as S,pg as T,ru as U,$ as V,r as W,K as Y,l0 as _,o3 as a,m_ as b,r2 as c,fy as d,cy as f,c0 as g,s0 as h,n8 as i,_h as j,ig as k,my as l,p0 as m,gx as n,d3 as o,h0 as p,Y as q,e8 as r,p4 as s,n5 as t,dy as u,c1 as v,e_ as w,f_ as x,p_ as y,gp as z};
+export{ig as A,gp as B,c_ as C,fg as D,pg as E,_m as F,r as G,$ as H,gm as I,Y as J,ll as K,mm as L,_h as M,fh as N,gg as O,ih as P,um as R,g_ as S,e_ as T,Q as U,_p as V,ru as W,K as X,hl as Y,u0 as _,s3 as a,h_ as b,i2 as c,py as d,ly as f,l0 as g,c0 as h,r8 as i,tg as j,dg as k,hy as l,m0 as m,_x as n,f3 as o,g0 as p,pl as q,t8 as r,m4 as s,r5 as t,fy as u,l1 as v,hg as w,p_ as x,m_ as y,sm as z};
