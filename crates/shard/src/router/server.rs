@@ -155,14 +155,17 @@ impl PeerServer {
         })
     }
 
-    /// Checks whether the store responds. Any read is sufficient, so this method reads a fence key that no
-    /// node uses, and ignores the fence's state.
+    /// Checks whether the store responds in time, and has been doing so. Any read is sufficient, so this method
+    /// reads a fence key that no node uses, and ignores the fence's state.
     async fn store(&self) -> Answer {
         let services = &self.services;
-        let late = services.runtime.sleep(Timeout::StoreAsked.on(&*self.search.peers));
+        let limit = Timeout::StoreAsked.on(&*self.search.peers);
+        let late = services.runtime.sleep(limit);
         match select(services.rows.check_fence(FenceKey { generation: 0, number: 0 }), late).await {
-            Either::Left((Ok(_), _)) => Answer(Ok(Response::Yes)),
-            Either::Left((Err(_), _)) | Either::Right(_) => Answer(Err(RequestError::Unknown.into())),
+            Either::Left((Ok(_), _)) if services.health.lock().has_fast_store(limit) => {
+                Answer(Ok(Response::Yes))
+            }
+            Either::Left(_) | Either::Right(_) => Answer(Err(RequestError::Unknown.into())),
         }
     }
 

@@ -85,6 +85,19 @@ fn a_store_that_is_slow_for_all_moves_no_shard() {
 }
 
 #[test]
+fn one_fast_answer_of_a_slow_store_evicts_nobody() {
+    run(1, 3, 0, |nodes| {
+        for _ in 0..3 {
+            nodes.names.iter().for_each(|name| nodes.slow_down(name, 350));
+            assert!(!within(nodes.world, 5, || !nodes.is_balanced()));
+            nodes.slow_down("a", 800);
+            nodes.slow_down("b", 50);
+            assert!(!within(nodes.world, 1, || !nodes.is_balanced()));
+        }
+    });
+}
+
+#[test]
 fn a_node_that_was_evicted_twice_gets_no_shards_until_it_is_steady() {
     run(1, 3, 0, |nodes| {
         nodes.cluster.evict("b", Reason::Silent);

@@ -35,6 +35,9 @@ const MAX_DOUBLINGS: u32 = 5;
 /// A withdrawal is a relapse if it follows a return within this time.
 const RELAPSE_WITHIN: Duration = Duration::from_secs(600);
 
+/// How many of its last probes must have been fast before a node tells a peer that the store works.
+const FAST_PROBES: usize = 4;
+
 /// The delays of one periodic fence check.
 #[derive(Clone, Copy, Debug)]
 pub struct Probe {
@@ -100,6 +103,13 @@ impl Health {
     /// Forgets the probes after an outage of the store, from which nodes recover at different times.
     pub fn record_outage(&mut self) {
         self.probes.clear();
+    }
+
+    /// Whether the store has been answering this node within `limit`. A store that is slow for all nodes still
+    /// gives some fast answers, and one of those must not make a peer give up its shards.
+    #[must_use]
+    pub fn has_fast_store(&self, limit: Duration) -> bool {
+        self.probes.iter().rev().take(FAST_PROBES).filter(|probe| probe.store < limit).count() == FAST_PROBES
     }
 
     /// Records the end of an incarnation. The next one starts with shards, unless the node withdraws again.
