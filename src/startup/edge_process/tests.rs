@@ -410,7 +410,7 @@ async fn the_tunnel_of_an_edge_serves_only_file_routes() {
     let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("a valid identity");
     let links = Links::new(Dialer::new(identity, None, Arc::default()), Arc::new(|_, _| {}));
     links.set_peers(&[Peer::new("a", 0, &node.what.address)]);
-    let tunnels = files::Tunnels::new(links, SystemRuntime::start());
+    let tunnels = files::Tunnels::new(links, EdgeView::start(SystemRuntime::start()), SystemRuntime::start());
     let own = |rest: &str| format!("/v1/sessions/{}/{rest}", cleo.session);
     for (path, token, status) in [
         (own("files"), cleo.token.as_str(), 200),
