@@ -3,8 +3,10 @@
 use std::collections::VecDeque;
 
 use futures_util::future::join_all;
-use holdfast_shard_api::RequestError;
+use holdfast_domain::session::event::Actor;
+use holdfast_domain::session::input::Act;
 use holdfast_shard_api::messaging::inbound::InboundEvent;
+use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Options, open_at};
 
@@ -53,6 +55,8 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         let late = || node.say(&customer, session(1), ("late", None, "late"));
         assert_eq!(late().await, Err(RequestError::Busy { retry_ms: 1_000 }));
         assert!(node.router.receive("sms", event(new, "4")).await.is_ok(), "Twilio would not send it again");
+        let note = ("own", None, Act::Note { text: "Nobody repeats this".into() });
+        accepted(&node.ask(&Principal::of(Actor::System), session(1), note).await);
 
         backlog.clear();
         assert!(!accepted(&late().await).1);

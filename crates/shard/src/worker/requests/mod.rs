@@ -262,7 +262,11 @@ impl Worker {
         {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
-        if !self.is_sent_only_once(&request.act)
+        // Nobody repeats the server's own acts, such as a bot's answer.
+        let is_own = matches!(reply, Reply::Nobody)
+            || (request.by == Actor::System && !matches!(request.act, Act::ReceiveChannelEvent(_)));
+        if !is_own
+            && !self.is_sent_only_once(&request.act)
             && let Err(error) = self.services.overload.admit(Demand::Running)
         {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
