@@ -375,11 +375,7 @@ impl RunningIncarnation {
             }
             JobResult::Probed(reach, probe) => {
                 self.services.takeover_log.report();
-                if reach == StoreReachability::Silent {
-                    self.services.health.lock().record_outage();
-                } else {
-                    self.services.health.lock().record_probe(probe, self.services.uptime());
-                }
+                self.services.health.lock().record_probe(probe, self.services.uptime());
                 self.probed.notify_one();
                 if self.store_history.is_cut(reach, self.services.runtime.monotonic()) {
                     self.over = Some(EndReason::Cut);

@@ -85,6 +85,16 @@ fn a_store_that_is_slow_for_all_moves_no_shard() {
 }
 
 #[test]
+fn the_only_node_that_the_store_answers_in_time_keeps_its_shards() {
+    run(1, 3, 0, |nodes| {
+        for (name, millis) in [("a", 350), ("b", 900), ("c", 900)] {
+            nodes.slow_down(name, millis);
+        }
+        assert!(!within(nodes.world, 10, || !nodes.is_balanced()));
+    });
+}
+
+#[test]
 fn one_fast_answer_of_a_slow_store_evicts_nobody() {
     run(1, 3, 0, |nodes| {
         for _ in 0..3 {

@@ -84,7 +84,7 @@ pub struct Health {
 }
 
 impl Health {
-    /// Records a probe that the store answered.
+    /// Records a probe, also one that timed out.
     pub fn record_probe(&mut self, probe: Probe, now: Duration) {
         if self.probes.len() == PROBES {
             self.probes.pop_front();
@@ -98,11 +98,6 @@ impl Health {
     /// Records the share of its packets that this node has recently lost.
     pub fn record_loss(&mut self, percent: u32) {
         self.loss_percent = percent;
-    }
-
-    /// Forgets the probes after an outage of the store, from which nodes recover at different times.
-    pub fn record_outage(&mut self) {
-        self.probes.clear();
     }
 
     /// Whether the store has been answering this node within `limit`. A store that is slow for all nodes still
