@@ -151,6 +151,12 @@ impl DecisionBuilder<'_> {
                 wants: "must be `email` in this conversation",
             });
         }
+        // An absent customer is emailed only what follows their delivery target.
+        if whole.is_bulk
+            && let Some(next) = self.state.email_move_if(self.rules, true)
+        {
+            self.move_email(next);
+        }
         let caller = self.state.replier(request, whole, self.rules)?;
         let (parts, back) = self.state.email_drafts(&caller, message, whole, self.rules)?;
         let (first, position) = (self.state.seq.next(), self.drafts.len());

@@ -54,6 +54,15 @@ impl Session {
     }
 
     pub(in crate::session::decide) fn email_move(&self, rules: &DecisionContext<'_>) -> Option<EmailMove> {
+        self.email_move_if(rules, false)
+    }
+
+    /// `is_reply_next` tells that an agent who does not join is about to reply.
+    pub(super) fn email_move_if(
+        &self,
+        rules: &DecisionContext<'_>,
+        is_reply_next: bool,
+    ) -> Option<EmailMove> {
         if self.phase == Phase::Offline {
             return self.corrected_after_close();
         }
@@ -62,7 +71,9 @@ impl Session {
         let service = rules.service;
         // The target must exist before the customer goes away, so that what they have seen is known.
         let may_miss_reply = || {
-            let is_due = service.asynchronous.enabled && !self.needs_message() || self.served_but(None);
+            let is_due = is_reply_next
+                || service.asynchronous.enabled && !self.needs_message()
+                || self.served_but(None);
             (emails.is_some() || is_due && rules.center.can_email(self.service()))
                 && rules.features().leave_message
         };

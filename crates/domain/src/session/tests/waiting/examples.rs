@@ -9,6 +9,7 @@ use super::steps::Step::{
 };
 use super::world::World;
 use crate::session::event::Event;
+use crate::session::input::Act;
 use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 
 pub(super) const INBOX: Setup = Setup {
@@ -154,4 +155,22 @@ fn completed_machine_mail_needs_no_follow_up_unless_anyone_else_has_written() {
         assert!(world.play.session.closed.is_some(), "{steps:?}");
         assert_eq!(world.play.session.open_follow_up().is_some(), is_listed, "{steps:?}");
     }
+}
+
+#[test]
+fn a_bulk_reply_ends_the_wait_of_a_queued_chat_and_is_emailed_if_the_page_has_just_closed() {
+    let mut world = World::new(Setup { channel: None, is_async: false, takes_messages: true, ..INBOX });
+    world.play.center.relayed_email.insert("chat".into());
+    world.perform(Ask, 1);
+    let set = [("customer.email".to_owned(), "ann@example.org".to_owned())].into();
+    world.play.ask(world.play.by("customer"), Act::Data { set, remove: Vec::new() });
+    world.perform(Step::Disconnect, 1);
+    world.perform(Step::BulkReply, 1);
+    let play = &world.play;
+    let state = (play.session.queue(), play.session.waiting_since(&play.service));
+    assert_eq!(state, (Some("support"), None), "{}", play.output);
+
+    world.pass(world.play.service.timers.absent_after + 1_000);
+    let is_pending = world.play.session.targets().any(|state| state.pending_seq > state.sent_seq);
+    assert!(is_pending, "{}", world.play.transcript());
 }

@@ -237,6 +237,12 @@ fn what_follows_a_completing_email_loses_no_customer() {
     check_histories(setups, &more, 120);
 }
 
+#[test]
+fn a_bulk_reply_loses_no_customer() {
+    let setups = setups().prop_map(|setup| Setup { has_inbox: true, ..setup });
+    check_histories(setups, &[(Step::BulkReply, 30)], 80);
+}
+
 /// Returns the places in which a customer was shown.
 fn check_histories(
     setups: impl Strategy<Value = Setup>,

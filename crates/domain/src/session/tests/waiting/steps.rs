@@ -21,6 +21,7 @@ steps! {
     Serve: 6, Decline: 1, Take: 2, Answer: 10, AnswerWithFile: 3, Promise: 4, Cancel: 6, Resend: 4, Transfer: 2,
     Snooze: 3, Complete: 3, Close: 1, Dismiss: 1, RemoveCustomer: 1, SignOut: 1, Housekeep: 3, FollowUp: 4,
     Absent: 2, CompleteLater: 4, Undo: 3, Reopen: 2, MergeIn: 2, MergeAway: 1, WholeEmail: 5,
+    BulkReply: 0,
     // Programs.
     BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
     BotProposes: 1, Action: 6, Assign: 2,

@@ -62,6 +62,17 @@ impl World {
         self.note_dismissal(before);
     }
 
+    /// It also reaches a queued web chat.
+    pub(super) fn reply_in_bulk(&mut self) {
+        let before = self.play.session.seq();
+        let is_chat = self.setup.channel != Some("mail");
+        let email = Some(Box::new(WholeEmail { is_chat, is_bulk: true, ..WholeEmail::default() }));
+        let text = ANSWER.into();
+        self.play.center.queues.values_mut().for_each(|queue| queue.pull = true);
+        self.staff(Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email });
+        self.note_reply(before, Some(ANSWER), Kind::Answer);
+    }
+
     pub(super) fn reopen(&mut self) {
         let is_member = self.play.center.is_team_member(&self.worker(), "main");
         if self.play.session.phase() <= Phase::Online || !is_member {

@@ -83,6 +83,7 @@ impl World {
             Step::Complete => drop(self.staff(Act::Conclude { disposition: None, note: None })),
             Step::CompleteLater => self.complete_later(pick),
             Step::WholeEmail => self.send_email(pick),
+            Step::BulkReply => self.reply_in_bulk(),
             Step::Undo => self.undo(),
             Step::Reopen => self.reopen(),
             Step::MergeIn => self.merge_in(pick),
