@@ -157,3 +157,25 @@ async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at
     assert_eq!(disabled.request("GET", "/v1/agents/me").send().await.status, 401);
     Agent::sign_in(&harness.node, "disabled").await.request("GET", "/v1/agents/me").send().await.good();
 }
+
+#[tokio::test]
+async fn tagging_a_contact_ranks_their_open_conversation() {
+    let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true");
+    let harness = builder.tables("[tag.vip]\npriority = 20\n").start().await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    phone.text("Where is my parcel?").await;
+    let session = harness.session(&phone).await;
+    harness.event(&session, |event| event["why"] == "entered").await;
+    let link = harness.event(&session, |event| event["type"] == "identified").await;
+    let contact = format!("/v1/contacts/{}", link["contact_id"].as_str().expect("an id"));
+    for (change, is_ranked) in [("add_tags", true), ("remove_tags", false)] {
+        let version = harness.staff("GET", &contact).send().await.tag;
+        let edit = json!({"id": change, change: ["vip"]});
+        harness.staff("PATCH", &contact).header("if-match", &version).json(&edit).send().await.good();
+        until(change, || async {
+            let entry = harness.staff("GET", &format!("/v1/inbox/{session}")).send().await.good();
+            (entry["priority"].is_null() != is_ranked).then_some(())
+        })
+        .await;
+    }
+}

@@ -90,11 +90,6 @@ export function ContactPanel({
   const isHidden = !profile && (isRejected || !!conversation?.isOwnStart);
   const canEdit = profile !== null && !readOnly;
   const show = (next: OpenDialog) => () => (dialog.value = next);
-  const tagged = useSignal<ContactModel | null>(null);
-  const changeTags = (change: { add?: string[]; remove?: string[] }) => {
-    tagged.value = change.add?.length ? contact : null;
-    void run(() => contact.changeTags(change));
-  };
   return (
     <>
       <section class="contact-section contact-profile" data-contact={profile?.contact_id}>
@@ -134,9 +129,8 @@ export function ContactPanel({
           addLabel={tContact("tags.add")}
           tags={profile?.tags ?? []}
           available={availableTags(conversation?.unit)}
-          onChange={canEdit ? changeTags : undefined}
+          onChange={canEdit ? (change) => void run(() => contact.changeTags(change)) : undefined}
         />
-        {tagged.value === contact && <p class="small-text soft">{tContact("tags.later")}</p>}
         {conversation && <Links session={conversation.session} revision={conversation.revision} />}
         {isHidden && !readOnly && <p class="small-text soft">{tContact("notRouted")}</p>}
         <ErrorLine text={error.value || (problem && !readOnly && !isHidden ? problemText(problem) : "")} />

@@ -24,7 +24,6 @@ const de: ContactTexts = {
   "field.language": "Sprache",
 
   "tags.title": "Tags des Kontakts",
-  "tags.later": "Kontakt-Tags priorisieren neue Gespräche. Taggen Sie ein offenes zusätzlich.",
   "tags.add": "Kontakt taggen",
   "links.unverified": "Der Kunde ist nicht verifiziert. Prüfen Sie seine Identität, bevor Sie Kontodaten nennen.",
 

@@ -22,7 +22,6 @@ const en = {
   "field.language": "Language",
 
   "tags.title": "Contact tags",
-  "tags.later": "Contact tags rank new conversations. To rank an open one, tag it too.",
   "tags.add": "Tag contact",
   "links.unverified": "The customer is unverified. Confirm their identity before you share account data.",
 

@@ -29,6 +29,12 @@ impl DecisionBuilder<'_> {
             return Err(Rejection::NotAllowed);
         }
         let known = self.state.contact.link.as_deref();
+        if let Some(tags) = result.new_tags() {
+            if let Some(link) = known.and_then(|known| known.with_tags(tags)) {
+                self.system(Audience::Staff, EventKind::Identified(link));
+            }
+            return Ok(());
+        }
         // Staff changed the link while this result was on its way.
         let newer = known.filter(|known| known.stamp > result.stamp);
         let mut link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };

@@ -60,6 +60,30 @@ impl Identified {
         }
     }
 
+    /// Tells a linked conversation which tags its flow may now see. No other result has a disclosure without a
+    /// stamp.
+    #[must_use]
+    pub fn retagged(session: SessionId, tags: Vec<String>) -> Self {
+        let disclosure = Some(Box::new(Disclosure { previous: None, tags }));
+        Self { disclosure, ..Self::unlinked(session, Seq(0)) }
+    }
+
+    /// The tags, if this is from [`Self::retagged`].
+    pub(crate) fn new_tags(&self) -> Option<&[String]> {
+        self.disclosure.as_ref().filter(|_| !self.is_linked()).map(|part| &part.tags[..])
+    }
+
+    /// The link with these tags for its flow; `None` if it has them already, or discloses nothing.
+    pub(crate) fn with_tags(&self, tags: &[String]) -> Option<Self> {
+        self.disclosed().filter(|(_, known)| *known != tags)?;
+        let mut link = self.clone();
+        match &mut link.disclosure {
+            Some(part) => part.tags = tags.to_vec(),
+            None => link.tags = tags.to_vec(),
+        }
+        Some(link)
+    }
+
     /// Whether the customer is verified for their own conversations, but not as the contact.
     #[must_use]
     pub const fn is_recognized(&self) -> bool {

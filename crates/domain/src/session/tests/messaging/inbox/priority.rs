@@ -66,6 +66,22 @@ fn a_vip_has_priority_and_matches_a_rule_once_but_a_forged_sender_does_neither()
 }
 
 #[test]
+fn a_change_of_the_contacts_tags_ranks_only_a_verified_customers_conversation_again() {
+    for (verified, priority, changes) in [(true, 10, 2), (false, 0, 0)] {
+        let mut play = with_tags(with_inbox(""), "");
+        customer_writes(&mut play, "wa");
+        identify_vip(&mut play, verified);
+        let links = |play: &Play| count(play, |what| matches!(what, EventKind::Identified(_)));
+        let before = links(&play);
+        for (tags, expected) in [(vec![], 0), (vec![], 0), (vec!["urgent".to_owned()], priority)] {
+            play.ask(Actor::System, Act::Identified(Identified::retagged(play.session.id(), tags).into()));
+            assert_eq!(inbox(&play).priority(), expected);
+        }
+        assert_eq!(links(&play), before + changes);
+    }
+}
+
+#[test]
 fn a_rule_that_reads_the_contact_runs_without_it_if_the_directory_is_silent() {
     let mut play = with_tags(with_inbox(""), &RULE.replace("'vip' in", "'vip' not in"));
     customer_writes(&mut play, "wa");
