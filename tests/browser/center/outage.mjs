@@ -286,8 +286,8 @@ test("a bulk reply names its services, and skips a queued chat of a service with
   await expect(sue.page.locator(".bulk-results").getByRole("listitem")).toHaveText([/^Omar: Skipped/, /Replied/, /Replied/]);
 });
 
-test("a supervisor creates a priority tag on a contact", async ({ startNode, person }) => {
-  const { node } = await outage(startNode, customersOf("Alice Bernd"));
+test("a supervisor creates a priority tag on a contact, and undoes a snooze", async ({ startNode, person }) => {
+  const { node, api } = await outage(startNode, customersOf("Alice Bernd"));
   const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
   await sue.view("Open");
   await sue.open("Bernd");
@@ -297,5 +297,15 @@ test("a supervisor creates a priority tag on a contact", async ({ startNode, per
   await sue.dialog().getByLabel("Priority").fill("30");
   await sue.button("Create", sue.dialog()).click();
   await expect(sue.button("Remove tag Press", sue.side())).toBeVisible();
-  await expect(sue.side()).toContainText("Contact tags rank new conversations.");
+  await expect(sue.page.locator(".entries .chip.priority")).toHaveText("Press");
+
+  const results = sue.page.locator(".bulk-results");
+  await sue.button("Select the group Needs reply").click();
+  await sue.button("Snooze", sue.page.locator(".list-tools")).click();
+  await sue.button("Snooze", sue.dialog()).click();
+  await expect(results).toContainText("2 of 2 succeeded");
+  const assignees = async (view) => (await api.call("GET", `inbox?view=${view}`)).entries.map(({ agent }) => agent ?? "");
+  await expect.poll(() => assignees("parked")).toHaveLength(2);
+  await sue.button("Undo", results).click();
+  await expect.poll(() => assignees("open")).toEqual(["", ""]);
 });

@@ -113,6 +113,17 @@ export const undo: Action = async (entry) => {
   return t("done.undone");
 };
 
+/** Returns a conversation that is still snoozed to its earlier assignee or queue. */
+export const unsnooze: Action = async (entry) => {
+  const { session, agent, queue } = entry;
+  const current = await callStaff("GET /v1/inbox/{session}", { path: { session } });
+  const target = agent ? agent !== me.peek()?.agent && { agent } : queue && { queue };
+  if (current.status !== "parked") throw new Skipped(t("failed.woken"));
+  if (target) await retryStaff("POST /v1/sessions/{session}/transfer", request(entry, target));
+  else await take(current, 0);
+  return t("done.undone");
+};
+
 /** A search result lacks the current state of its conversation. */
 export const onCurrent =
   (action: Action): Action =>

@@ -10,9 +10,11 @@ import { tInbox as t } from "./i18n.ts";
 /** Resolves to the text of its result. */
 export type Action = (entry: InboxEntry, selectedAt: number) => Promise<string | Undoable>;
 
-/** The result of a completion that can still be undone. */
+/** A result that can still be undone. */
 interface Undoable {
   text: string;
+  /** By default, a completion is taken back. */
+  undo?: Action;
 }
 
 /** The page has left a conversation out. The message is the reason. */
@@ -29,10 +31,9 @@ function explain(problem: ProblemDetails): string {
 export const failureText = (problem: unknown): string =>
   problem instanceof Skipped ? problem.message : problemText(problem, explain);
 
-interface Result {
+interface Result extends Undoable {
   entry: InboxEntry;
   isDone: boolean;
-  text: string;
   isUndoable?: boolean;
 }
 
@@ -114,8 +115,9 @@ export class Bulk {
   async undo(undo: Action): Promise<void> {
     this.stop();
     await this.running;
-    const entries = this.results.value.filter(({ isUndoable }) => isUndoable).map(({ entry }) => entry);
-    if (entries.length > 0) await this.run(entries.reverse(), undo, UNDONE_AT_ONCE);
+    const results = this.results.value.filter(({ isUndoable }) => isUndoable);
+    const entries = results.map(({ entry }) => entry);
+    if (results[0]) await this.run(entries.reverse(), results[0].undo ?? undo, UNDONE_AT_ONCE);
   }
 
   private async runEach(entries: Iterable<InboxEntry>, action: (entry: InboxEntry) => ReturnType<Action>): Promise<void> {

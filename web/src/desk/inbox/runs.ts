@@ -13,7 +13,7 @@ import { Problem, request, uid, withRetry } from "../../transport/index.ts";
 import { withChoices } from "../responses/choices.ts";
 import { fieldsOf } from "../responses/steps.ts";
 import type { Desk } from "../state/desk.ts";
-import { requireUnchanged } from "./actions.ts";
+import { requireUnchanged, unsnooze } from "./actions.ts";
 import { failureText, Skipped } from "./bulk.ts";
 import { isQueuedChat } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
@@ -126,7 +126,7 @@ async function proceed(owner: Owner, run: Run, rows: StoredRow[]): Promise<void>
     async (entry) => {
       const { isDone, text } = rows.find((row) => row.entry.session === entry.session)?.result ?? (await attempt(entry));
       if (!isDone) throw new Skipped(text);
-      return text;
+      return "due" in run.plan && entry.status === "open" ? { text, undo: unsnooze } : text;
     },
   );
   // After a sign-in has expired, the next one continues the run.
