@@ -118,12 +118,14 @@ test("the order card loads once for two desks, and only for a verified customer"
 test("the language is detected, and an agent's choice overrides it for everyone", async ({ startNode, person }) => {
   const { node } = await open(startNode);
   const question = "Guten Tag, meine Bestellung ist leider noch immer nicht angekommen. Können Sie bitte nachsehen, wo sie ist?";
-  await leaveMessage(node, "Jonas", question);
+  await leaveMessage(node, "Jonas", question, { data: { "customer.language": "en", "customer.language_guess": "en" } });
   const [ann, ben] = [await DeskUser.arrive(await person(), node, "ann"), await DeskUser.arrive(await person(), node, "ben")];
   const picker = (user) => user.side().getByRole("combobox", { name: "Language" });
   await visit(ann, "Jonas");
   await visit(ben, "Jonas");
   await expect(picker(ann).locator(":checked")).toHaveText("German (automatic)");
+  await picker(ann).selectOption("de");
+  await expect(picker(ben)).toHaveValue("de");
   await picker(ann).selectOption("French");
   await expect(picker(ben)).toHaveValue("fr");
   await picker(ben).selectOption("German (automatic)");

@@ -10,14 +10,14 @@ import { isSupervisor } from "../../staff/index.ts";
 import { useResource } from "../../staff/requests.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { LANGUAGE, REFERENCE } from "../state/customer.ts";
+import { LANGUAGE, LANGUAGE_GUESS, REFERENCE } from "../state/customer.ts";
 import type { Desk } from "../state/desk.ts";
 import { useHidesHistory } from "../state/history.ts";
 import { Language } from "./Language.tsx";
 import { Verification } from "./Person.tsx";
 
 /** The header and the language picker show these. */
-const SHOWN_ELSEWHERE = [SUBJECT, REFERENCE, LANGUAGE, "customer.language_guess", "system.language", "system.locale"];
+const SHOWN_ELSEWHERE = [SUBJECT, REFERENCE, LANGUAGE, LANGUAGE_GUESS, "system.language", "system.locale"];
 
 interface ContactProps {
   desk: Desk;

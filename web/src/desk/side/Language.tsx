@@ -6,9 +6,11 @@ import { Fact } from "../../contacts/index.ts";
 import { CUSTOMER_LANGUAGES, language, languageName } from "../../i18n/index.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { inferredLanguage, LANGUAGE, languageOf } from "../state/customer.ts";
+import { inferredLanguage, LANGUAGE, LANGUAGE_GUESS, languageOf } from "../state/customer.ts";
 
 const MORE_LANGUAGES = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
+
+const chosenIn = (data: Record<string, string> = {}) => (data[LANGUAGE] !== data[LANGUAGE_GUESS] && data[LANGUAGE]) || "";
 
 export function Language({ one }: { one: Conversation }) {
   const { value: facts } = one.facts;
@@ -16,7 +18,7 @@ export function Language({ one }: { one: Conversation }) {
   if (facts.phase !== "open" || facts.audience !== "all") {
     return languageOf(facts) ? <Fact label={label}>{languageName(languageOf(facts))}</Fact> : null;
   }
-  const inferred = inferredLanguage(facts);
+  const inferred = chosenIn(facts.data) ? inferredLanguage(facts) : languageOf(facts);
   // The control shows a choice at once, and returns to the stored one if the server rejects it.
   const pending = one.model.outbox.value.findLast(({ frame, state }) => frame.op === "data" && state !== "refused");
   const data = pending ? (pending.frame["set"] as Record<string, string> | undefined) : facts.data;
@@ -25,8 +27,13 @@ export function Language({ one }: { one: Conversation }) {
       <LanguageSelect
         label={label}
         none={inferred ? tContact("language.inferred", { name: languageName(inferred) }) : tContact("language.unknown")}
-        chosen={data?.[LANGUAGE] ?? ""}
-        onChoose={(code) => one.request({ op: "data", ...(code ? { set: { [LANGUAGE]: code } } : { remove: [LANGUAGE] }) })}
+        chosen={chosenIn(data)}
+        onChoose={(code) =>
+          one.request({
+            op: "data",
+            ...(code ? { set: { [LANGUAGE]: code }, remove: [LANGUAGE_GUESS] } : { remove: [LANGUAGE] }),
+          })
+        }
       />
     </Fact>
   );

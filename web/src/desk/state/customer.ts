@@ -3,6 +3,8 @@
 import type { Facts } from "./facts.ts";
 
 export const LANGUAGE = "customer.language";
+/** While it equals the language, nobody has chosen that. */
+export const LANGUAGE_GUESS = "customer.language_guess";
 export const REFERENCE = "system.reference";
 
 /** The language of texts for the customer, in the server's order of sources. Empty if it is unknown. */
