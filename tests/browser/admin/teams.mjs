@@ -211,9 +211,12 @@ test("a new brand is told that it has no mailbox, and can choose one", async ({ 
   const warning = ann.change().getByText(/web customers get no email/);
   await ann.create("Services", "Lumo");
   await warning.waitFor();
+  await ann.apply(2);
+  const notice = ann.page.getByText(/This brand has no mailbox/);
+  await notice.waitFor();
   await ann.page.locator(".admin-sheet").getByText("Asynchronous chat", { exact: true }).click();
   await ann.field("Mailbox for replies").selectOption("Nordhaus mail");
-  await expect(warning).toHaveCount(0);
-  await ann.apply(2);
+  await ann.apply(3);
+  await expect(notice).toHaveCount(0);
   assert.equal((await (await fetch(`${node.public}/v1/services/lumo`)).json()).reply_by_email, true);
 });

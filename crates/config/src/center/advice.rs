@@ -102,9 +102,7 @@ fn missing_email(center: &Center, service: &Service) -> Option<String> {
 }
 
 fn missing_mailbox(center: &Center, service: &Service) -> Option<String> {
-    let features = center.features(service);
-    let emails = features.leave_message || features.inbox || service.asynchronous.resume_email;
-    let mailbox = center.foreign_mailbox(service).filter(|_| emails && center.web_mail(service).is_none())?;
+    let mailbox = center.withheld_mailbox(service)?;
     Some(format!(
         "its web customers get no email, because the mailbox `{mailbox}` may be another brand's; add an email \
          channel to this service, or choose that mailbox here"

@@ -58,6 +58,14 @@ impl Center {
         self.candidates(service).find(|it| it.is_foreign).map(|it| it.name)
     }
 
+    /// The same, if the service's web customers get no email without it.
+    #[must_use]
+    pub fn withheld_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
+        let features = self.features(service);
+        let emails = features.leave_message || features.inbox || service.asynchronous.resume_email;
+        self.foreign_mailbox(service).filter(|_| emails && self.web_mail(service).is_none())
+    }
+
     /// The mailbox that a service must name to keep sending through `[mail]`.
     pub(super) fn mailbox_to_pin<'a>(&'a self, service: &Service) -> Option<&'a str> {
         self.foreign_sender(service).filter(|_| self.web_mailbox(service).is_none())

@@ -2,13 +2,16 @@
 
 import { useResource } from "../../staff/requests.ts";
 import { EntryForm, useStored } from "../form/EntryForm.tsx";
-import { activeVersion, defaultsOf, listEntries } from "../model/center.ts";
+import { activeVersion, defaultsOf, listEntries, overview } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import type { Values } from "../model/values.ts";
+import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
+import { Notice } from "../parts/Notice.tsx";
 import { AnswerBot } from "./AnswerBot.tsx";
 import { APPEARANCE_CONTROLS } from "./Appearance.tsx";
+import { tService as t } from "./i18n.ts";
 import { OwnHours } from "./OwnHours.tsx";
 import { Preview, Snippet } from "./Preview.tsx";
 import { Questions } from "./Questions.tsx";
@@ -35,6 +38,11 @@ export default function ServicePage({ stored, values, only }: ServicePageProps) 
         return (
           <div class="service-columns">
             <div>
+              {overview.data.value?.without_mailbox.includes(stored.name) && (
+                <Notice kind="warning">
+                  <Link to={{ section: "service", name: stored.name, field: "email_channel" }}>{t("noMailbox")}</Link>
+                </Notice>
+              )}
               {stored.base && <Snippet service={stored.name} />}
               <EntryForm stored={stored} inherited={inherited} controls={CONTROLS} />
             </div>

@@ -6,6 +6,7 @@ export default {
     "Diese Adresse funktioniert nur auf dem Rechner, auf dem Holdfast läuft. Fragen Sie für Ihre Website die Person, die es installiert hat, nach einer öffentlichen.",
   "snippet.setUrl": "Öffentliche URL eingeben",
   "preview.applyFirst": "Die Vorschau erscheint wieder, wenn Sie Ihre Änderung anwenden oder verwerfen.",
+  noMailbox: "Diese Marke hat kein Postfach und sendet keine E-Mails. Verbinden oder wählen Sie eines.",
   noPublicUrl: "Legen Sie die öffentliche URL fest, um das Widget zu sehen und den Code für Ihre Website zu erhalten",
   preview: "Live-Vorschau",
   "preview.closed": "Wenn geschlossen",

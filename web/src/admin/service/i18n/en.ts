@@ -6,6 +6,7 @@ export default {
     "This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.",
   "snippet.setUrl": "Enter the public URL",
   "preview.applyFirst": "The preview returns when you apply or discard your change.",
+  noMailbox: "This brand has no mailbox, so replies are not emailed. Connect or choose one.",
   noPublicUrl: "Set the public URL to see the widget and get the snippet for your website",
   preview: "Live preview",
   "preview.closed": "While closed",

@@ -38,6 +38,8 @@ struct ConfigOverview {
     #[schema(nullable = false)]
     public_url: Option<String>,
     sections: Vec<SectionSummary>,
+    /// The services whose web customers get no email, because the only mailbox is another brand's.
+    without_mailbox: Vec<String>,
 }
 
 /// Get the active version and the size of each section
@@ -50,12 +52,15 @@ async fn get_config_overview(
 ) -> Result<Json<ConfigOverview>, Problem> {
     let (version, snapshot) = Versions { state: &state, router: router.as_ref() }.active().await?;
     let center = router.center();
+    let lacking = center.services.iter().filter(|(_, service)| center.withheld_mailbox(service).is_some());
+    let without_mailbox = lacking.map(|(name, _)| name.clone()).collect();
     Ok(Json(ConfigOverview {
         version,
         level: center.level,
         mode: RouteState::of(&state).console.mode(),
         public_url: public_url(&state, &uri, &headers),
         sections: snapshot.sections(),
+        without_mailbox,
     }))
 }
 
