@@ -50,58 +50,58 @@ readHistory(e,t){let n={cursor:t,limit:at}
 ;return P(()=>(i.mayOpen=r,i.load(),()=>i.cancel()),[i,n,r]),i}
 async function U(e,t){await x(`POST /v1/sessions/{session}/identify`,{path:{session:e},body:{id:k(),contact_id:t}})
 }
-var ct=[`holds`,`export`,`erasure`]
-;function W({of:e}){if(!s.value)return null;let{href:t,target:n}=K(`inbox`,`admin`)
-;return L(D,{label:z(`privacy.menu`),icon:O,worded:!0,children:ct.map(r=>L(F,{bare:!0,onClick:()=>open(`${t}?${new URLSearchParams({page:`privacy`,tab:r,...e})}`,n),children:z(`privacy.${r}`)},r))})}
-var lt=(e,t={})=>({...e.conversation_attributes,...t,...e.attributes})
-;function G(e,t,n){let r=e===`mail`?`email`:e
+var W=[`holds`,`export`,`erasure`]
+;function G({of:e}){if(!s.value)return null;let{href:t,target:n}=K(`inbox`,`admin`)
+;return L(D,{label:z(`privacy.menu`),icon:O,worded:!0,children:W.map(r=>L(F,{bare:!0,onClick:()=>open(`${t}?${new URLSearchParams({page:`privacy`,tab:r,...e})}`,n),children:z(`privacy.${r}`)},r))})}
+var ct=(e,t={})=>({...e.conversation_attributes,...t,...e.attributes})
+;function u(e,t,n){let r=e===`mail`?`email`:e
 ,i=t.replace(`(0)`,``).replace(/\D/g,``).replace(/^0+/,``)
 ,a=t.trim().normalize(`NFKC`).toLowerCase()
 ;return n.some(e=>e.kind===r&&(r===`phone`?i.length>5&&e.value.endsWith(i):e.value===a))}
-function ut(e,t){return Object.entries(e).flatMap(([e,n])=>{let r=Object.hasOwn(t,e)?t[e]:void 0
+function lt(e,t){return Object.entries(e).flatMap(([e,n])=>{let r=Object.hasOwn(t,e)?t[e]:void 0
 ;return r===void 0||r===n?[]:[{key:e,values:[n,r]}]})}
-function dt(e,t){let n=new Map(t.map(({key:e,value:t})=>[e.trim(),t.trim()]).filter(([e,t])=>e&&t))
+function ut(e,t){let n=new Map(t.map(({key:e,value:t})=>[e.trim(),t.trim()]).filter(([e,t])=>e&&t))
 ;return{set:Object.fromEntries([...n].filter(([t,n])=>e[t]!==n)),remove:Object.keys(e).filter(e=>!n.has(e))}}
-var u=({record:e})=>e!==void 0&&e.ended===null
-;function en(e,t=``){let n=e.filter(({record:e})=>e?.session!==t)
-;return[...n.filter(u),...n.filter(e=>!u(e))]}
-var oe=/^(system\.(knowledge|forwarded_to|asked_by|spam_suspected|continues|returned_wait|was_(spam|answered|late))|staff\.email_cc)$/
-;function q({label:e,children:t}){return L(`div`,{children:[L(`dt`,{children:e}),L(`dd`,{children:t})]})}
-function J({name:e,value:t}){return e===`system.deferred`||oe.test(e)?null:L(`div`,{children:[L(`dt`,{children:V(e)}),L(`dd`,{class:e===`system.summary`?``:`cut`,dir:`auto`,title:t,children:/(^|\.)language$/.test(e)?i(t):L(I,{text:t})})]})}
-function Y({identifiers:e}){let t=e.filter(({kind:e})=>e===`email`).map(({value:e})=>e)
+var q=({record:e})=>e!==void 0&&e.ended===null
+;function dt(e,t=``){let n=e.filter(({record:e})=>e?.session!==t)
+;return[...n.filter(q),...n.filter(e=>!q(e))]}
+var en=/^(system\.(knowledge|forwarded_to|asked_by|spam_suspected|continues|returned_wait|was_(spam|answered|late))|staff\.email_cc)$/
+;function J({label:e,children:t}){return L(`div`,{children:[L(`dt`,{children:e}),L(`dd`,{children:t})]})}
+function Y({name:e,value:t}){return e===`system.deferred`||en.test(e)?null:L(`div`,{children:[L(`dt`,{children:V(e)}),L(`dd`,{class:e===`system.summary`?``:`cut`,dir:`auto`,title:t,children:/(^|\.)language$/.test(e)?i(t):L(I,{text:t})})]})}
+function X({identifiers:e}){let t=e.filter(({kind:e})=>e===`email`).map(({value:e})=>e)
 ,n=e.filter(({kind:e,value:n})=>e!==`channel`||!t.includes(n))
-;return L(N,{children:n.map(({kind:e,value:t,scope:n,verified:r})=>L(q,{label:V(e),children:L(`span`,{class:`row`,children:[L(`span`,{class:`cut grow`,dir:`auto`,title:n?`${t} (${n})`:t,children:t}),L(nn,{verified:r})]})},`${e} ${n} ${t}`))})}
-function nn({verified:e}){let t=z(e?`verified`:`unverified`)
+;return L(N,{children:n.map(({kind:e,value:t,scope:n,verified:r})=>L(J,{label:V(e),children:L(`span`,{class:`row`,children:[L(`span`,{class:`cut grow`,dir:`auto`,title:n?`${t} (${n})`:t,children:t}),L(oe,{verified:r})]})},`${e} ${n} ${t}`))})}
+function oe({verified:e}){let t=z(e?`verified`:`unverified`)
 ;return L(`span`,{class:`row`,role:`img`,"aria-label":t,title:t,children:e?L(O,{size:`small`,class:`proved`}):L(re,{size:`small`,class:`soft`})})}
-var rn=4
-;function an({contact:e,session:t,selected:n,onOpen:r}){let i=y(!1)
+var nn=4
+;function rn({contact:e,session:t,selected:n,onOpen:r}){let i=y(!1)
 ,{busy:a,error:o,run:s}=A()
 ,{entries:c=[],cursor:l=null}=e.history.data.value??{}
-,K=en(c,t)
-;if(K.length===0&&!l)return null;let d=i.value?K:K.slice(0,rn)
-;return L(`section`,{class:`contact-section contact-history`,children:[L(`h2`,{children:[z(`history.title`),L(`span`,{class:`small-text soft`,children:l?`${K.length}+`:K.length})]}),L(`ul`,{class:`past`,children:d.map(e=>L(`li`,{children:[e.record&&L(on,{entry:e,record:e.record,selected:n,onOpen:r}),e.item&&L(cn,{at:e.at,item:e.item})]},e.record?.session??e.item?.item_id))}),(d.length<K.length||l)&&L(F,{bare:!0,small:!0,disabled:a.value,onClick:()=>{d.length===K.length&&s(()=>e.loadOlder()),i.value=!0
+,K=dt(c,t)
+;if(K.length===0&&!l)return null;let d=i.value?K:K.slice(0,nn)
+;return L(`section`,{class:`contact-section contact-history`,children:[L(`h2`,{children:[z(`history.title`),L(`span`,{class:`small-text soft`,children:l?`${K.length}+`:K.length})]}),L(`ul`,{class:`past`,children:d.map(e=>L(`li`,{children:[e.record&&L(an,{entry:e,record:e.record,selected:n,onOpen:r}),e.item&&L(sn,{at:e.at,item:e.item})]},e.record?.session??e.item?.item_id))}),(d.length<K.length||l)&&L(F,{bare:!0,small:!0,disabled:a.value,onClick:()=>{d.length===K.length&&s(()=>e.loadOlder()),i.value=!0
 },children:z(`showMore`)}),L(E,{text:o.value})]})}
-function on({entry:e,record:t,selected:n,onOpen:r}){let{session:i,service:a,disposition:s,last_agent:l,channel:K,subject:d}=t
+function an({entry:e,record:t,selected:n,onOpen:r}){let{session:i,service:a,disposition:s,last_agent:l,channel:K,subject:d}=t
 ,f=[d?c(d):o(a),s&&p(s),l&&R(l)].filter(Boolean).join(`, `)
-;return L(`button`,{type:`button`,"aria-current":n===i?`true`:void 0,title:f,onClick:()=>r(t),children:[L(st,{channel:K,size:`small`}),L(`span`,{class:`cut`,children:[u(e)&&L(`b`,{children:[z(`history.open`),` `]}),!d&&L(H,{channel:K,bare:!0}),` `,f]}),L(X,{at:e.at})]})}
-var sn=new Map([[`call`,t],[`email`,e]])
-;function cn({at:e,item:{kind:t,title:n,text:r,url:i}}){let a=y(!1)
-,o=sn.get(t)??v
-;return L(N,{children:[L(`button`,{type:`button`,"aria-expanded":a.value,onClick:()=>a.value=!a.value,children:[L(o,{size:`small`}),L(`span`,{class:`cut`,dir:`auto`,children:n}),L(X,{at:e})]}),a.value&&L(`p`,{class:`contact-item`,dir:`auto`,children:L(I,{text:[`${V(t)}: ${n}`,r,i].filter(Boolean).join(`
+;return L(`button`,{type:`button`,"aria-current":n===i?`true`:void 0,title:f,onClick:()=>r(t),children:[L(st,{channel:K,size:`small`}),L(`span`,{class:`cut`,children:[q(e)&&L(`b`,{children:[z(`history.open`),` `]}),!d&&L(H,{channel:K,bare:!0}),` `,f]}),L(Z,{at:e.at})]})}
+var on=new Map([[`call`,t],[`email`,e]])
+;function sn({at:e,item:{kind:t,title:n,text:r,url:i}}){let a=y(!1)
+,o=on.get(t)??v
+;return L(N,{children:[L(`button`,{type:`button`,"aria-expanded":a.value,onClick:()=>a.value=!a.value,children:[L(o,{size:`small`}),L(`span`,{class:`cut`,dir:`auto`,children:n}),L(Z,{at:e})]}),a.value&&L(`p`,{class:`contact-item`,dir:`auto`,children:L(I,{text:[`${V(t)}: ${n}`,r,i].filter(Boolean).join(`
 `)})})]})}
-var X=({at:e})=>L(`time`,{dateTime:e,title:a(e),children:m(e)})
-;function ln({session:e,revision:t}){let{data:n}=C(()=>_(`GET /v1/sessions/{session}/links`,{path:{session:e}}),e,t)
+var Z=({at:e})=>L(`time`,{dateTime:e,title:a(e),children:m(e)})
+;function cn({session:e,revision:t}){let{data:n}=C(()=>_(`GET /v1/sessions/{session}/links`,{path:{session:e}}),e,t)
 ;return n.value?.links.length?L(`div`,{class:`contact-links`,children:[n.value.links.map(({name:e,title:t,url:n})=>L(`a`,{class:`button low`,href:n,target:`_blank`,rel:`noopener noreferrer`,children:[L(g,{size:`small`}),L(`span`,{class:`cut`,children:t})]},e)),!n.value.verified&&L(`p`,{class:`row small-text`,children:[L(te,{size:`small`}),z(`links.unverified`)]})]}):null}
-var un=2
-,dn=new r(`sessionStorage`,l.prefix)
-;function Z({contact:e,session:t,readOnly:n}){let r=y(!1)
+var ln=2
+,un=new r(`sessionStorage`,l.prefix)
+;function dn({contact:e,session:t,readOnly:n}){let r=y(!1)
 ,i=t?`session.${t}`:`contact.${e.id}`
-,a=ne(t?l:dn,`desk.${ie.value?.agent}.${i}.draft.contact`)
+,a=ne(t?l:un,`desk.${ie.value?.agent}.${i}.draft.contact`)
 ,o=r.value||!!a.value
 ,s=y(!1)
 ,{busy:c,error:K,run:d}=A()
 ,f=e.notes.data.value?.notes
-;if(!f||n&&f.length===0)return null;let p=s.value?f:f.slice(0,un)
+;if(!f||n&&f.length===0)return null;let p=s.value?f:f.slice(0,ln)
 ,m=()=>{a.value=``,r.value=!1
 }
 ;return L(`section`,{class:`contact-section contact-notes`,children:[L(`h2`,{children:[z(`notes.title`),!n&&!o&&L(F,{bare:!0,small:!0,icon:tn,"aria-label":z(`notes.addLong`),onClick:()=>r.value=!0,children:z(`notes.add`)})]}),o&&L(tr,{text:a,busy:c.value,onSave:async()=>{let t=a.value.trim()
@@ -119,16 +119,14 @@ function nr({contact:e,conversation:t,status:n,actions:r,sections:i,rareActions:
 ,{value:h}=e.profile.data
 ,{value:g}=e.profile.problem
 ,_=h?.identifiers??[]
-,v=h?lt(h,t?.attributes):t?.attributes??{}
+,v=h?ct(h,t?.attributes):t?.attributes??{}
 ,b=h?.attributes.name??t?.name??(h?B(h):``)
-,x=Object.entries(v).filter(([e,n])=>(e!==`name`||n!==b)&&!t?.hidden?.includes(e)&&!G(e,n,_))
+,x=Object.entries(v).filter(([e,n])=>(e!==`name`||n!==b)&&!t?.hidden?.includes(e)&&!u(e,n,_))
 ,S=g?.code===`not_allowed`&&g.details.field===`through`
 ,C=!h&&(S||!!t?.isOwnStart)
 ,w=h!==null&&!o
 ,T=e=>()=>K.value=e
-,P=y(null)
-;return L(N,{children:[L(`section`,{class:`contact-section contact-profile`,"data-contact":h?.contact_id,children:[L(`div`,{class:`row who`,children:[L(ee,{name:b,class:`big ${le(b)}`}),L(`div`,{class:`grow`,children:[L(`h2`,{dir:`auto`,children:b}),n]}),w&&L(D,{label:z(`menu`),icon:d,children:[L(F,{bare:!0,onClick:T(`edit`),children:z(`edit.title`)}),L(F,{bare:!0,onClick:T(`find`),children:z(`merge.find`)}),t&&L(F,{bare:!0,onClick:T(`link`),children:z(`link.title`)})]})]}),L(`div`,{class:`contact-actions`,children:r}),L(`dl`,{class:`facts`,children:[L(Y,{identifiers:_}),x.map(([e,t])=>L(J,{name:e,value:t},e)),l]}),L(ue,{creates:!0,label:z(`tags.title`),addLabel:z(`tags.add`),tags:h?.tags??[],available:se(t?.unit),onChange:w?t=>{P.value=t.add?.length?e:null,m(()=>e.changeTags(t))
-}:void 0}),P.value===e&&L(`p`,{class:`small-text soft`,children:z(`tags.later`)}),t&&L(ln,{session:t.session,revision:t.revision}),C&&!o&&L(`p`,{class:`small-text soft`,children:z(`notRouted`)}),L(E,{text:p.value||(g&&!o&&!C?M(g):``)})]}),i,L(Q,{title:z(`duplicates.title`),contacts:h?.duplicates??[],action:z(`merge.go`),onSelect:w?e=>K.value={merge:e}:null}),L(Q,{title:z(`members.title`),contacts:h?.members??[],action:z(`members.split`),disabled:f.value,onSelect:w?t=>void m(()=>e.split(t.contact_id)):null}),L(an,{contact:e,session:t?.session,selected:s,onOpen:c}),L(Z,{contact:e,session:t?.session,readOnly:o}),L(`div`,{class:`contact-actions rare`,children:[a,h&&L(W,{of:{contact:h.contact_id}})]}),L(rr,{contact:e,conversation:t,open:K.value,onChange:e=>K.value=e})]})}
+;return L(N,{children:[L(`section`,{class:`contact-section contact-profile`,"data-contact":h?.contact_id,children:[L(`div`,{class:`row who`,children:[L(ee,{name:b,class:`big ${le(b)}`}),L(`div`,{class:`grow`,children:[L(`h2`,{dir:`auto`,children:b}),n]}),w&&L(D,{label:z(`menu`),icon:d,children:[L(F,{bare:!0,onClick:T(`edit`),children:z(`edit.title`)}),L(F,{bare:!0,onClick:T(`find`),children:z(`merge.find`)}),t&&L(F,{bare:!0,onClick:T(`link`),children:z(`link.title`)})]})]}),L(`div`,{class:`contact-actions`,children:r}),L(`dl`,{class:`facts`,children:[L(X,{identifiers:_}),x.map(([e,t])=>L(Y,{name:e,value:t},e)),l]}),L(ue,{creates:!0,label:z(`tags.title`),addLabel:z(`tags.add`),tags:h?.tags??[],available:se(t?.unit),onChange:w?t=>void m(()=>e.changeTags(t)):void 0}),t&&L(cn,{session:t.session,revision:t.revision}),C&&!o&&L(`p`,{class:`small-text soft`,children:z(`notRouted`)}),L(E,{text:p.value||(g&&!o&&!C?M(g):``)})]}),i,L(Q,{title:z(`duplicates.title`),contacts:h?.duplicates??[],action:z(`merge.go`),onSelect:w?e=>K.value={merge:e}:null}),L(Q,{title:z(`members.title`),contacts:h?.members??[],action:z(`members.split`),disabled:f.value,onSelect:w?t=>void m(()=>e.split(t.contact_id)):null}),L(rn,{contact:e,session:t?.session,selected:s,onOpen:c}),L(dn,{contact:e,session:t?.session,readOnly:o}),L(`div`,{class:`contact-actions rare`,children:[a,h&&L(G,{of:{contact:h.contact_id}})]}),L(rr,{contact:e,conversation:t,open:K.value,onChange:e=>K.value=e})]})}
 function rr({contact:e,conversation:t,open:n,onChange:r}){let{value:i}=e.profile.data
 ,a=()=>r(null)
 ;if(!n||!i)return null;if(n===`edit`)return L(nt,{contact:e,profile:i,onClose:a});if(typeof n==`object`)return L(it,{contact:e,profile:i,other:n.merge,onClose:a});let o=async({contact_id:e})=>{t&&await U(t.session,e),t?.onLinked?.(e),a()
@@ -145,4 +143,4 @@ var ir=250
 },ir)
 ;return()=>{e=!1,clearTimeout(t)
 }},[n,t]),r.value.q===n?r.value:$}
-export{Y as a,G as c,et as d,tt as f,q as i,W as l,nr as n,dt as o,J as r,ut as s,ar as t,U as u};
+export{X as a,u as c,et as d,tt as f,J as i,G as l,nr as n,ut as o,Y as r,lt as s,ar as t,U as u};

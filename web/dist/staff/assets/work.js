@@ -521,28 +521,29 @@ var a0=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:c
 var u0=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
 ;function d0({one:e}){return G(d,{label:K(`park.go`),icon:lr,worded:!0,children:[G(`p`,{class:`small-text soft`,children:K(`park.hint`)}),l0(Z.value).map((t,n)=>G(H,{bare:!0,disabled:e.isPending(`park`),"aria-label":K(`park.until`,{due:la(t,Z.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:la(t,Z.value)},n)),G(H,{bare:!0,icon:g,onClick:()=>e.dialog.value=`park`,children:K(`park.options`)})]})}
 var f0=`customer.language`
-,p0=`system.reference`
-,m0=e=>e.data[`customer.language`]||h0(e)
-,h0=({data:e,contact:t})=>t.language||e[`system.language`]||e[`system.locale`]||``
-,g0=({identity:e,link:t})=>e!==``||!!t?.verified
-,_0=e=>h.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
-;function ev({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(m).includes(m(t)))
+,p0=`customer.language_guess`
+,m0=`system.reference`
+,h0=e=>e.data[`customer.language`]||g0(e)
+,g0=({data:e,contact:t})=>t.language||e[`system.language`]||e[`system.locale`]||``
+,_0=({identity:e,link:t})=>e!==``||!!t?.verified
+,ev=e=>h.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
+;function tv({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(m).includes(m(t)))
 ;return t&&!r?t:e}
-var tv=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
-;function nv(e,t){let n=tv(e).map(m).flatMap(e=>{let n=t=>t!==``&&e.startsWith(m(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(m(t).length))
-;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,ev(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
+var nv=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
+;function rv(e,t){let n=nv(e).map(m).flatMap(e=>{let n=t=>t!==``&&e.startsWith(m(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(m(t).length))
+;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,tv(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
 ;return[...new Set(n)]}
-var rv={mentions:20,words:5}
-,iv=(e,t)=>tv(e).slice(0,rv.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,rv.words)??[]
+var iv={mentions:20,words:5}
+,av=(e,t)=>nv(e).slice(0,iv.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,iv.words)??[]
 ,r=n.map((e,t)=>n.slice(0,t+1).join(` `))
 ;return r.filter((e,n)=>r.slice(0,n).every(t))})
-,av=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
-,ov=`agent `
-,sv=`queue `
-,cv=`step `
-,lv=e=>(j(e)?.steps??[]).map(({step:e,title:t})=>({value:cv+e,label:t,group:K(`transfer.step`)}))
-,uv=`transfer`
-;function dv({one:e}){let t=a(``)
+,ov=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
+,sv=`agent `
+,cv=`queue `
+,lv=`step `
+,uv=e=>(j(e)?.steps??[]).map(({step:e,title:t})=>({value:lv+e,label:t,group:K(`transfer.step`)}))
+,dv=`transfer`
+;function fv({one:e}){let t=a(``)
 ,n=a(``)
 ,r=e.draft(`transfer`)
 ,i=a(!0)
@@ -550,42 +551,42 @@ var rv={mentions:20,words:5}
 ,s=ai(t.value,o.value)
 ,c=sm(h.value,di.value?.agent)
 ,l=e=>c.filter(({value:t})=>t.startsWith(e))
-,u=[...l(sv),...lv(e.facts.value.service),...l(ov)]
-,f=u.some(({value:e})=>e.startsWith(cv))
+,u=[...l(cv),...uv(e.facts.value.service),...l(sv)]
+,f=u.some(({value:e})=>e.startsWith(lv))
 ,p=a=>{let o=new FormData(a)
 ,s=String(o.get(`target`)??``).trim()
 ,c=sa(u,s)??u.find(({value:e})=>e.slice(6).toLowerCase()===s.toLowerCase())
 ;if(!c){let e=u.map(({label:e})=>T(e)).slice(0,8)
 ;n.value=K(`transfer.unknown`,{name:T(s),names:e.join(`, `)});
-return}let l=function(e,t){return e.startsWith(cv)?{step:e.slice(5),return:t}:e.startsWith(ov)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
+return}let l=function(e,t){return e.startsWith(lv)?{step:e.slice(5),return:t}:e.startsWith(sv)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
 ;e.forget(`transfer`),r.value.trim()&&e.model.thread.post({op:`note`,text:r.value.trim()}),e.model.thread.post({op:`transfer`,...l}),r.value=``,t.value=``,n.value=``,a.closest(`[popover]`)?.hidePopover()
 }
-;return G(d,{id:uv,label:K(`transfer.go`),icon:dn,worded:!0,form:!0,onToggle:e=>{o.value=e,e||([t.value,n.value]=[``,``])
+;return G(d,{id:dv,label:K(`transfer.go`),icon:dn,worded:!0,form:!0,onToggle:e=>{o.value=e,e||([t.value,n.value]=[``,``])
 },children:G(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),p(e.currentTarget)
 },children:[G(it,{name:`target`,label:K(f?`transfer.toOrStep`:`transfer.to`),empty:s,choices:u,text:t.value,onText:e=>{t.value=e,n.value=``
-},trouble:n.value}),G(`p`,{class:`availability`,role:`status`,children:sa(c,t.value)?.warning}),sa(u,t.value)?.value.startsWith(cv)&&G(`label`,{class:`row`,children:[G(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),K(`transfer.return`)]}),G(pa,{label:K(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&o.value&&G(lf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),G(H,{type:`submit`,primary:!0,children:K(`transfer.go`)})]})})}
-var fv=30
-;function pv({inbox:e,unit:t,service:n},r){let i=e?.assignee
+},trouble:n.value}),G(`p`,{class:`availability`,role:`status`,children:sa(c,t.value)?.warning}),sa(u,t.value)?.value.startsWith(lv)&&G(`label`,{class:`row`,children:[G(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),K(`transfer.return`)]}),G(pa,{label:K(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&o.value&&G(lf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),G(H,{type:`submit`,primary:!0,children:K(`transfer.go`)})]})})}
+var pv=30
+;function mv({inbox:e,unit:t,service:n},r){let i=e?.assignee
 ,a=(e,t,n,r)=>({value:e,label:t,status:n,request:r})
-,o=h.value&&{...h.value,agents:_0(t),queues:h.value.queues.filter(e=>e.unit===t)}
+,o=h.value&&{...h.value,agents:ev(t),queues:h.value.queues.filter(e=>e.unit===t)}
 ;return[...i===r?[]:[a(r,K(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...sm(o).filter(({target:e})=>`queue`in e||e.agent!==r&&e.agent!==i).map(({target:e,label:t,status:n})=>a(`agent`in e?e.agent:e.queue,t,n,{op:`transfer`,...e})),...(j(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,K(`transfer.step`),{op:`transfer`,step:e}))]}
-function mv({one:e,me:t}){let n=a(``)
+function hv({one:e,me:t}){let n=a(``)
 ,r=a(!1)
 ,i=ai(n.value,r.value,e.facts.value.unit)
 ,o=e.facts.value.inbox?.assignee
-,c=pv(e.facts.value,t)
-,l=s(c,n.value).slice(0,fv)
-;return G(d,{id:uv,class:`assign`,label:K(`assign.title`),text:o?U(o):K(`assign.go`),icon:tt,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
+,c=mv(e.facts.value,t)
+,l=s(c,n.value).slice(0,pv)
+;return G(d,{id:dv,class:`assign`,label:K(`assign.title`),text:o?U(o):K(`assign.go`),icon:tt,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
 },children:[G(`input`,{class:`field`,"aria-label":K(`assign.find`),placeholder:K(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=s(c,t.currentTarget.value)
-;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),fe(uv),e.request(n.request))
+;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),fe(dv),e.request(n.request))
 }}),l.map(({label:t,status:n,request:r})=>G(H,{bare:!0,onClick:()=>e.request(r),children:[G(`bdi`,{class:`cut`,children:t}),` `,G(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),l.length===0&&G(`p`,{class:`soft`,children:i})]})}
-function hv({one:e,isServing:t}){return G(d,{label:K(`more.title`),icon:gt,children:[t&&G(H,{bare:!0,onClick:()=>e.close(),children:K(`more.close`)}),G(H,{bare:!0,onClick:()=>e.leave(),children:K(t?`more.leave`:`more.leaveCoaching`)})]})}
-function gv({desk:e}){let t=e.order.value.waiting.length
+function gv({one:e,isServing:t}){return G(d,{label:K(`more.title`),icon:gt,children:[t&&G(H,{bare:!0,onClick:()=>e.close(),children:K(`more.close`)}),G(H,{bare:!0,onClick:()=>e.leave(),children:K(t?`more.leave`:`more.leaveCoaching`)})]})}
+function _v({desk:e}){let t=e.order.value.waiting.length
 ;return e.only?null:G(H,{bare:!0,small:!0,class:`back`,"aria-label":K(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[G(rn,{class:`back-arrow`}),t||``]})}
-var _v=e=>ss(e.model).value.isEmail&&!!e.facts.value.data[`customer.subject`]
-;function ey({one:e}){let t=e.facts.value.data[p0]
+var ey=e=>ss(e.model).value.isEmail&&!!e.facts.value.data[`customer.subject`]
+;function ty({one:e}){let t=e.facts.value.data[m0]
 ;return t?G(`bdi`,{class:`reference soft`,title:K(`sheet.reference`),children:t}):null}
-function ty({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,isClosed:o,data:s}=t.facts.value
+function ny({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,isClosed:o,data:s}=t.facts.value
 ,c=X(t.facts.value)
 ,{value:l}=t.model.events
 ,d=B(()=>s[`customer.subject`]||go(l).text,[l])
@@ -593,32 +594,32 @@ function ty({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,isClosed:
 ,p={name:``,identifiers:[],channel:co(l),forward:{model:t.model,subject:s[`customer.subject`]??``,through:t.through}}
 ,m=F(null)
 ;return R(()=>{gp()&&!e.only&&!document.activeElement?.offsetParent&&m.current?.focus()
-},[t]),G(`header`,{children:[G(gv,{desk:e}),G(`div`,{class:`grow`,children:[G(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:m,children:t.name}),!_v(t)&&G(`p`,{class:`topic cut`,dir:`auto`,title:d,children:d})]}),_v(t)&&G(`div`,{class:`subject`,children:[G(`p`,{class:`topic grow`,dir:`auto`,title:d,children:d}),G(ey,{one:t})]}),G(`div`,{class:`actions`,children:[c&&!a&&G(H,{bare:!0,small:!0,icon:ci,iconLabel:K(`invite.go`),title:K(`invite.long`),onClick:()=>t.dialog.value=`invite`}),c&&io(h.value?.channels,p).length>0&&G(H,{bare:!0,small:!0,icon:re,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=p}),c&&a&&!f&&ca(p.channel)?.kind===`email`&&G(H,{bare:!0,small:!0,icon:tn,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),c&&a&&G(mv,{one:t,me:e.agent}),!a&&(c||r===`reading`&&!o&&E.value)&&G(dv,{one:t}),t.canPark&&G(d0,{one:t}),c&&a&&G(H,{bare:!0,small:!0,icon:u,"aria-label":K(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),c&&G(f1,{one:t}),r===`open`&&i&&G(H,{small:!0,onClick:()=>t.leave(),children:K(`colleague.leave.${i}`)}),r===`open`&&!i&&!a&&G(hv,{one:t,isServing:c})]}),G(H,{small:!0,class:`fold`,icon:_e,iconLabel:K(`person.title`),onClick:n})]})}
-function ny({one:e,past:t}){return G(V,{children:[G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`past.title`,{service:v(t.service),day:l(t.started)})}),G(H,{small:!0,onClick:()=>e.past.value=null,children:K(`past.back`)})]}),G(ry,{session:t.session,through:e.through},t.session)]})}
-function ry({session:e,through:t}){let n=a(null)
+},[t]),G(`header`,{children:[G(_v,{desk:e}),G(`div`,{class:`grow`,children:[G(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:m,children:t.name}),!ey(t)&&G(`p`,{class:`topic cut`,dir:`auto`,title:d,children:d})]}),ey(t)&&G(`div`,{class:`subject`,children:[G(`p`,{class:`topic grow`,dir:`auto`,title:d,children:d}),G(ty,{one:t})]}),G(`div`,{class:`actions`,children:[c&&!a&&G(H,{bare:!0,small:!0,icon:ci,iconLabel:K(`invite.go`),title:K(`invite.long`),onClick:()=>t.dialog.value=`invite`}),c&&io(h.value?.channels,p).length>0&&G(H,{bare:!0,small:!0,icon:re,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=p}),c&&a&&!f&&ca(p.channel)?.kind===`email`&&G(H,{bare:!0,small:!0,icon:tn,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),c&&a&&G(hv,{one:t,me:e.agent}),!a&&(c||r===`reading`&&!o&&E.value)&&G(fv,{one:t}),t.canPark&&G(d0,{one:t}),c&&a&&G(H,{bare:!0,small:!0,icon:u,"aria-label":K(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),c&&G(f1,{one:t}),r===`open`&&i&&G(H,{small:!0,onClick:()=>t.leave(),children:K(`colleague.leave.${i}`)}),r===`open`&&!i&&!a&&G(gv,{one:t,isServing:c})]}),G(H,{small:!0,class:`fold`,icon:_e,iconLabel:K(`person.title`),onClick:n})]})}
+function ry({one:e,past:t}){return G(V,{children:[G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`past.title`,{service:v(t.service),day:l(t.started)})}),G(H,{small:!0,onClick:()=>e.past.value=null,children:K(`past.back`)})]}),G(iy,{session:t.session,through:e.through},t.session)]})}
+function iy({session:e,through:t}){let n=a(null)
 ,r=a(``)
 ;return R(()=>(cc(e,t).then(e=>n.value=e,e=>r.value=e instanceof dr?z(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?G(fo,{model:n.value,describe:a0,through:t}):G(`p`,{class:`roll waits`,role:`status`,children:r.value||K(`past.loads`)})}
-var iy=5
-,ay=8e3
-;function oy({one:{model:e},me:t}){let n=e instanceof nt?Object.entries(e.composing.value):[]
-,r=new Set([...n.filter(([,e])=>Z.value-e<ay).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
+var ay=5
+,oy=8e3
+;function sy({one:{model:e},me:t}){let n=e instanceof nt?Object.entries(e.composing.value):[]
+,r=new Set([...n.filter(([,e])=>Z.value-e<oy).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
 ;r.delete(t);
 let i=[...r].map(e=>T(U(e))).join(`, `)
 ;return G(`div`,{"aria-live":`polite`,children:i&&G(`p`,{class:`notice replying`,children:K(`sheet.replying`,{names:i,count:r.size})})})}
-function sy({shown:e,lines:t,isOpen:n}){let r=dh(e.value,t.value)
+function cy({shown:e,lines:t,isOpen:n}){let r=dh(e.value,t.value)
 ;return!r&&!n.value?null:G(`div`,{class:`beside`,children:[e.value&&r?G(ps,{content:r}):G(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":K(`choices.lines`),placeholder:K(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
 },onInput:({currentTarget:e})=>{t.value=e.value
 }}),G(H,{bare:!0,small:!0,iconLabel:K(`choices.drop`),icon:k,onClick:()=>{e.value=``,t.value=``,n.value=!1
 }})]})}
-function cy({one:e}){let t=e.written(`all`)
+function ly({one:e}){let t=e.written(`all`)
 ,{macro:n,steps:r}=t
 ;if(pi(()=>t.followText(),[t.text.value]),R(()=>void(n.steps.length&&po()),[JSON.stringify(n.steps)]),r.length===0)return null;let i=i=>{t.setMacro({...n,steps:r.filter(e=>e!==i)}),e.trouble.value=``
 }
 ;return G(`div`,{class:`tags macro`,role:`status`,children:[G(`span`,{class:`small-text soft`,children:_c(`macro.also`)}),r.map(t=>{let n=el(t)
 ;return G(`span`,{class:`chip ${nh(e,t)?`impossible`:``}`,children:[G(`span`,{class:`cut`,children:nh(e,t)?_c(`macro.impossible`,{step:n}):n}),G(`button`,{type:`button`,"aria-label":_c(`macro.drop`,{step:n}),disabled:e.isSending.value,onClick:()=>i(t),children:G(k,{size:`small`})})]},n)})]})}
-var ly=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
-,uy=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
-,dy=class{constructor(e,t=``){this.found=D(null),this.at=D(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
+var uy=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
+,dy=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
+,fy=class{constructor(e,t=``){this.found=D(null),this.at=D(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
 }
 look(e){e!==this.typed&&(this.typed=e,this.at.value=0,e===null?this.found.value=null:this.answer=this.ask(e))
 }
@@ -627,62 +628,62 @@ async ask(e){let{responses:t}=await N(`GET /v1/responses`,{query:{session:this.s
 ;e===this.typed&&(this.found.value=t)
 }
 }
-,fy=`responses`
-;function py(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
-,c=B(()=>new dy(e,i),[e,i])
-,l=n?ly(a.value):null
+,py=`responses`
+;function my(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
+,c=B(()=>new fy(e,i),[e,i])
+,l=n?uy(a.value):null
 ;R(()=>c.look(l),[c,l]);
 let u=B(()=>{let e=!1
 ,n=!1
-,i=async()=>{e=!0,c.look(ly(a.peek()));
+,i=async()=>{e=!0,c.look(uy(a.peek()));
 let i=await c.take()
-;i&&gi(()=>{a.value=uy(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:tl(i.effects),text:i.text})
+;i&&gi(()=>{a.value=dy(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:tl(i.effects),text:i.text})
 }),i&&n&&setTimeout(()=>document.getElementById(`write`)?.closest(`form`)?.requestSubmit()),e=!1,n=!1
 }
 ;return(t,r)=>{r&&e?n=!0:i()
 }},[c,a,o,s,n])
 ,d=c.found.value?.length??0
-,f=ct({id:fy,count:d,at:c.at,picks:ms,onPick:u,followsPointer:!0})
-;return{finder:c,list:f,onKey:e=>n&&ly(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
-var my=({effects:e})=>tl(e).map(el).join(` · `)
-;function hy({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
-;return G(`div`,{class:`responses`,children:[G(`div`,{id:fy,role:`listbox`,"aria-label":K(`responses.title`),class:`found`,children:[e.map((e,n)=>G(`div`,{class:`response`,...t.option(n),children:[G(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),G(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&my(e)})]},e.name)),!e.length&&G(`p`,{class:`soft`,children:K(`responses.none`)})]}),a&&G(gy,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
-function gy({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
+,f=ct({id:py,count:d,at:c.at,picks:ms,onPick:u,followsPointer:!0})
+;return{finder:c,list:f,onKey:e=>n&&uy(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
+var hy=({effects:e})=>tl(e).map(el).join(` · `)
+;function gy({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
+;return G(`div`,{class:`responses`,children:[G(`div`,{id:py,role:`listbox`,"aria-label":K(`responses.title`),class:`found`,children:[e.map((e,n)=>G(`div`,{class:`response`,...t.option(n),children:[G(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),G(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&hy(e)})]},e.name)),!e.length&&G(`p`,{class:`soft`,children:K(`responses.none`)})]}),a&&G(_y,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
+function _y({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
 ,s=n?.capabilities&&ro(r,i,n.capabilities)
-;return G(`div`,{class:`preview`,children:[r&&G(`p`,{class:`small-text soft`,children:K(`responses.seen`,{name:t})}),r&&!s&&G(`div`,{class:`message mine last`,children:G(`div`,{class:`what`,children:[G(hs,{text:i?nc(r,i):r,markdown:!n||n.kind===`email`}),i&&G(ps,{content:i}),a&&G(gm,{name:a})]})}),n&&G(no,{channel:n,text:r,content:i,hasFile:!!a}),o&&G(`p`,{class:`small-text`,children:`${_c(`macro.also`)} ${my(e)}`}),G(`p`,{class:`small-text soft how`,children:[G(`kbd`,{children:`↑`}),` `,G(`kbd`,{children:`↓`}),` `,K(`commands.choose`),` `,G(`kbd`,{children:`Enter`}),` `,K(`responses.take`)]})]})}
-function _y({one:e,to:t,label:n,isOnly:r}){return G(`label`,{children:[G(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&G(o,{size:`small`}),G(`span`,{class:`cut`,children:n})]})}
-function e2(e,t,n=[]){let r=n.find(t=>nh(e,t))
+;return G(`div`,{class:`preview`,children:[r&&G(`p`,{class:`small-text soft`,children:K(`responses.seen`,{name:t})}),r&&!s&&G(`div`,{class:`message mine last`,children:G(`div`,{class:`what`,children:[G(hs,{text:i?nc(r,i):r,markdown:!n||n.kind===`email`}),i&&G(ps,{content:i}),a&&G(gm,{name:a})]})}),n&&G(no,{channel:n,text:r,content:i,hasFile:!!a}),o&&G(`p`,{class:`small-text`,children:`${_c(`macro.also`)} ${hy(e)}`}),G(`p`,{class:`small-text soft how`,children:[G(`kbd`,{children:`↑`}),` `,G(`kbd`,{children:`↓`}),` `,K(`commands.choose`),` `,G(`kbd`,{children:`Enter`}),` `,K(`responses.take`)]})]})}
+function e2({one:e,to:t,label:n,isOnly:r}){return G(`label`,{children:[G(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&G(o,{size:`small`}),G(`span`,{class:`cut`,children:n})]})}
+function t2(e,t,n=[]){let r=n.find(t=>nh(e,t))
 ,[i]=t.files.flatMap((n,r)=>{let i=!t.deleted.includes(r)&&e.model.files?.check(n).error
 ;return i?`${T(n.name)}: ${z(i)}`:[]})
 ;return e.trouble.value=r?_c(`macro.blocked`,{step:el(r)}):i??``,e.trouble.value!==``}
-async function t2(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
+async function n2(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
 ,{steps:r,macro:i}=n
 ;n.text.value.trimEnd()!==t.text&&(n.text.value=t.text),n.setMacro({steps:r,text:t.text,undo:n.keyOf()?i.undo:function(e,t){let{tags:n,queue:r,inbox:i}=e.facts.value
 ,a={kind:`agent`,value:i?.assignee??e.agent}
 ;return t.flatMap(({kind:e,value:t})=>e===(n.includes(t)?`remove`:`add`)?[{kind:e===`add`?`remove`:`add`,value:t}]:e===`queue`&&i?[{kind:e,value:r},a]:e===`agent`&&i?[a]:[])}(e,r)});
 let a=t.next?[...r.filter(e=>!th(e)),{kind:t.next,value:``}]:r
-;if(e2(e,n,r.length?a:[]))return;let o=!n.isEmpty
+;if(t2(e,n,r.length?a:[]))return;let o=!n.isEmpty
 ,s=o&&t.channel?.kind===`email`
 ,c=[t.text.trim()||n.content.value||n.choices.value,n.file.value,...n.files]
-;if(!((s||c.filter(Boolean).length+(r.length&&a.length)>1)&&await n2(e,t,a)!==null)&&((s&&a.length?await n2(e,t,[]):null)??await r2(e,t,o))){for(let n
- of a)if(ah(e,n,t.after,o),!await a2(e,e.model.thread.outbox.at(-1)?.frame.id??``))return}}
-async function n2(e,t,n){let r=e.written(`all`)
+;if(!((s||c.filter(Boolean).length+(r.length&&a.length)>1)&&await r2(e,t,a)!==null)&&((s&&a.length?await r2(e,t,[]):null)??await i2(e,t,o))){for(let n
+ of a)if(ah(e,n,t.after,o),!await o2(e,e.model.thread.outbox.at(-1)?.frame.id??``))return}}
+async function r2(e,t,n){let r=e.written(`all`)
 ;e.isSending.value=!0;
-try{if(r.steps.length&&await po().then(()=>e2(e,r,n)))return!1;let i=await t_(e,t,n)
+try{if(r.steps.length&&await po().then(()=>t2(e,r,n)))return!1;let i=await t_(e,t,n)
 ;if(i!==null||!t.channel?.cc)return i;let a={[so]:r.copies(e.facts.value.data).cc.join(`, `)}
-;return await a2(e,e.model.thread.post({op:`data`,set:a}))&&null}finally{e.isSending.value=!1
+;return await o2(e,e.model.thread.post({op:`data`,set:a}))&&null}finally{e.isSending.value=!1
 }}
-async function r2(e,{channel:t,after:n},r){let[i,a]=[e.written(`all`),mg(e,n)]
+async function i2(e,{channel:t,after:n},r){let[i,a]=[e.written(`all`),mg(e,n)]
 ,{macro:o,parts:s}=i
 ,{text:c,...l}=i.message
 ,u=t?.kind===`email`&&t.cc&&{cc:i.copies(e.facts.value.data).cc}
 ,d=c.trimStart()&&e.model.send(c,{audience:`all`,after:n,...l,...a,...u})
-,[f,p]=gi(()=>[i2(e,i,`all`,a),{...ng(e,e.lastShown),parts:s}])
-,m=(await Promise.all([f,a2(e,d)])).every(Boolean)
+,[f,p]=gi(()=>[a2(e,i,`all`,a),{...ng(e,e.lastShown),parts:s}])
+,m=(await Promise.all([f,o2(e,d)])).every(Boolean)
 ;return m&&r&&t?.kind===`email`&&ig(e,p),!m&&o.steps.length&&i.setMacro({...o,isDeleted:!0}),m}
-async function i2(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?hm(t.file.value):[]
-;return i&&(t.file.value=``),await function(e,t){return sh(e,[...oh(e),...t]),lh(e,t)}(e,[...i&&a?[{id:hr(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),a2(e,``)}
-function a2({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
+async function a2(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?hm(t.file.value):[]
+;return i&&(t.file.value=``),await function(e,t){return sh(e,[...oh(e),...t]),lh(e,t)}(e,[...i&&a?[{id:hr(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),o2(e,``)}
+function o2({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
 ,r=n()
 ;return new Promise(t=>{let i=S(()=>{e.outbox.value;
 let[a,o]=[n(),e.files?.uploads.value??[]]
@@ -690,7 +691,7 @@ let[a,o]=[n(),e.files?.uploads.value??[]]
 ;!s&&(a||o.length>0)||(queueMicrotask(()=>i()),t(!s))
 })
 })}
-function o2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,service:l,phase:u}=t.facts.value
+function s2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,service:l,phase:u}=t.facts.value
 ,d=u!==`open`
 ,f=d||i!==`all`
 ,{to:p,isPromoted:h}=(function(e,t){let n=a(!1)
@@ -706,7 +707,7 @@ function o2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,servi
 ,S=t.written(p)
 ,C=W?t.written(`ahead`):S
 ,{text:w,content:ee,choices:te,file:ne,quote:re,files:ie}=S
-,{finder:E,list:D,onKey:ae}=py(t.session,S,{isOn:!g,takesSteps:!0})
+,{finder:E,list:D,onKey:ae}=my(t.session,S,{isOn:!g,takesSteps:!0})
 ,oe=!g&&S.steps.length>0
 ,se=E.found.value
 ,ce=os(r)
@@ -716,19 +717,19 @@ function o2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:o,unit:c,servi
 ,A=t.canPark&&!g&&!O
 ,fe=!!o&&A
 ,pe=g&&(o||j(l)?.inbox)
-;aa(e=>pe?[``,...iv(w.value,e)]:[],c);
-let me=pe?_0(c).filter(({agent:t})=>t!==e.agent):[]
+;aa(e=>pe?[``,...av(w.value,e)]:[],c);
+let me=pe?ev(c).filter(({agent:t})=>t!==e.agent):[]
 ,he=function(e,t){let n=a(``)
 ,r=t.length>0?document.querySelector(`#write`):null
 ,i=r?.value===e.value?r.selectionStart:e.value.length
-,o=n.value===e.value?void 0:av(e.value.slice(0,i))
+,o=n.value===e.value?void 0:ov(e.value.slice(0,i))
 ,c=o===void 0?[]:s(function(e,t){if(!e.includes(` `))return t;let n=m(e)
-;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||m(t)===n)?[]:t.filter(({nick:t})=>` ${m(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}(o,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),o).slice(0,iy)
-,l=n=>{r&&n&&(r.setRangeText(`${ev(n,t)} `,i-(o?.length??0),i,`end`),e.value=r.value,u.moveTo(0))
+;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||m(t)===n)?[]:t.filter(({nick:t})=>` ${m(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}(o,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),o).slice(0,ay)
+,l=n=>{r&&n&&(r.setRangeText(`${tv(n,t)} `,i-(o?.length??0),i,`end`),e.value=r.value,u.moveTo(0))
 }
 ,u=ct({id:`mentions`,count:c.length,picks:({key:e})=>e===`Enter`||e===`Tab`,onPick:e=>l(c[e]),onDismiss:()=>n.value=e.value})
 ;return{onKey:e=>c.length>0&&!e.isComposing&&!e.altKey&&u.onKey(e),suggestions:c.length>0&&G(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":K(`mention.title`),children:c.map((e,t)=>G(`div`,{...u.option(t),children:[G(`bdi`,{children:e.label}),` `,G(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:u.activeId?{id:`mentions`,row:u.activeId}:void 0}}(w,me)
-,ge=nv(w.value,me).map(U).join(`, `)
+,ge=rv(w.value,me).map(U).join(`, `)
 ,M=F(null)
 ,_e=e=>{M.current=e,document.getElementById(`write`)?.closest(`form`)?.requestSubmit(),M.current=null
 }
@@ -742,27 +743,27 @@ let me=pe?_0(c).filter(({agent:t})=>t!==e.agent):[]
 ;pi(()=>{let e=document.getElementById(`write`)
 ;rt()&&e?.focus(),nt.current||=!!e
 },[_]);
-let it=D.activeId?{id:fy,row:D.activeId}:he.list
+let it=D.activeId?{id:py,row:D.activeId}:he.list
 ,at=_&&!gp()?J(`email.hint`):de(`write.hint`)
-,ot=e=>{if(t.fresh.value=void 0,t.trouble.value=``,x.value=!1,document.getElementById(`write`)?.focus(),!g)return void t2(t,{text:e,channel:r,after:et(),next:M.current});if(e2(t,S))return;w.value=``;
-let n=nv(e,me)
-;e&&(o||d||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:p}),ie.length&&i2(t,S,p)
+,ot=e=>{if(t.fresh.value=void 0,t.trouble.value=``,x.value=!1,document.getElementById(`write`)?.focus(),!g)return void n2(t,{text:e,channel:r,after:et(),next:M.current});if(t2(t,S))return;w.value=``;
+let n=rv(e,me)
+;e&&(o||d||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:p}),ie.length&&a2(t,S,p)
 }
 ,st=e=>{v||(S.removeFile(e),t.trouble.value=``)
 }
 ,lt=e=>{(!v||W)&&C.addFiles(e),document.getElementById(`write`)?.focus()
 }
-;return G(`div`,{class:`writes`,children:[O&&G(ga,{obstacle:O,onTemplate:le}),t.hasModel&&!se&&!d&&G(cf,{one:t,onSend:g||O?void 0:ot}),se&&G(hy,{found:se,list:D,customer:L,channel:r,hasSteps:!0}),h&&G(`p`,{class:`notice`,role:`alert`,children:K(`write.yours`,{name:L})}),G(oy,{one:t,me:e.agent}),he.suggestions,G(_s,{id:`write`,class:g?`whispers`:``,draft:C.text,onKey:e=>{if(he.onKey(e)||ae(e)||_&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(ms(e)&&(O||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:gl(e)?.name
+;return G(`div`,{class:`writes`,children:[O&&G(ga,{obstacle:O,onTemplate:le}),t.hasModel&&!se&&!d&&G(cf,{one:t,onSend:g||O?void 0:ot}),se&&G(gy,{found:se,list:D,customer:L,channel:r,hasSteps:!0}),h&&G(`p`,{class:`notice`,role:`alert`,children:K(`write.yours`,{name:L})}),G(sy,{one:t,me:e.agent}),he.suggestions,G(_s,{id:`write`,class:g?`whispers`:``,draft:C.text,onKey:e=>{if(he.onKey(e)||ae(e)||_&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(ms(e)&&(O||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:gl(e)?.name
 ;return!(t===`sendAndPark`&&A)&&!(t===`sendAndComplete`&&fe)?!1:(e.preventDefault(),_e(t===`sendAndPark`?`snooze`:`complete`),!0)},keepsDraft:!0,box:_?(e,n)=>G(pf,{draft:S,hint:at,isSending:v,takesFocus:rt,onKey:e,onInput:n,id:`write`,label:de(`write.label`),channel:t.facts.value.channel,model:t.model,list:it,isReply:!0,onRemove:()=>t.trouble.value=``}):void 0,list:it,disabled:O===`optedOut`,hint:g?K(me.length?`mention.hint`:`write.whisperHint`):at,hasFiles:ie.length>S.deleted.length||oe,onSend:ot,onTyping:n=>{g||e.socket.send({op:`typing`,session:t.session,on:n})
-},before:G(V,{children:[G(`div`,{class:`row`,children:[G(`fieldset`,{class:`switch`,children:[G(`legend`,{class:`unseen`,children:K(`write.to`)}),!f&&G(_y,{one:t,to:`all`,label:K(`write.toCustomer`,{name:L})}),G(_y,{one:t,to:`staff`,label:K(`write.toColleagues`),isOnly:f})]}),G(`span`,{class:`grow`}),g&&G(`span`,{class:`small-text soft cut`,children:ge?K(`mention.notifies`,{names:ge}):K(`write.unseen`,{name:L})})]}),!g&&G(ns,{channel:r,data:t.facts.value.data,children:r?.cc&&G(hf,{one:t})}),re.value&&!g&&G(`div`,{class:`row quoting`,children:[G(cs,{model:t.model,seq:Number(re.value)}),G(H,{bare:!0,small:!0,icon:k,iconLabel:J(`quote.drop`),onClick:()=>re.value=``})]})]}),after:G(V,{children:[W&&G(`p`,{class:`soft cut`,children:w.value}),!g&&G(sy,{shown:ee,lines:te,isOpen:x}),!g&&G(_m,{file:ne}),!g&&G(cy,{one:t}),!_&&G(ds,{files:W?[...ie,...C.files]:ie,onRemove:st}),G(dt,{text:t.trouble.value}),r&&!g&&!_&&!O&&G(V,{children:[G(no,{channel:r,text:w.value,content:ue,hasFile:ne.value!==``||ie.length>0}),G(uo,{channel:r,text:w.value,content:ue})]}),G(`div`,{class:`row tools`,children:[!O&&!d&&!_&&G(ec,{model:t.model,onFiles:lt,low:!0}),!g&&!_&&O!==`optedOut`&&G(V,{children:[G(H,{bare:!0,small:!0,icon:on,iconLabel:K(`responses.open`),onClick:()=>{se||(w.value+=w.value?`
+},before:G(V,{children:[G(`div`,{class:`row`,children:[G(`fieldset`,{class:`switch`,children:[G(`legend`,{class:`unseen`,children:K(`write.to`)}),!f&&G(e2,{one:t,to:`all`,label:K(`write.toCustomer`,{name:L})}),G(e2,{one:t,to:`staff`,label:K(`write.toColleagues`),isOnly:f})]}),G(`span`,{class:`grow`}),g&&G(`span`,{class:`small-text soft cut`,children:ge?K(`mention.notifies`,{names:ge}):K(`write.unseen`,{name:L})})]}),!g&&G(ns,{channel:r,data:t.facts.value.data,children:r?.cc&&G(hf,{one:t})}),re.value&&!g&&G(`div`,{class:`row quoting`,children:[G(cs,{model:t.model,seq:Number(re.value)}),G(H,{bare:!0,small:!0,icon:k,iconLabel:J(`quote.drop`),onClick:()=>re.value=``})]})]}),after:G(V,{children:[W&&G(`p`,{class:`soft cut`,children:w.value}),!g&&G(cy,{shown:ee,lines:te,isOpen:x}),!g&&G(_m,{file:ne}),!g&&G(ly,{one:t}),!_&&G(ds,{files:W?[...ie,...C.files]:ie,onRemove:st}),G(dt,{text:t.trouble.value}),r&&!g&&!_&&!O&&G(V,{children:[G(no,{channel:r,text:w.value,content:ue,hasFile:ne.value!==``||ie.length>0}),G(uo,{channel:r,text:w.value,content:ue})]}),G(`div`,{class:`row tools`,children:[!O&&!d&&!_&&G(ec,{model:t.model,onFiles:lt,low:!0}),!g&&!_&&O!==`optedOut`&&G(V,{children:[G(H,{bare:!0,small:!0,icon:on,iconLabel:K(`responses.open`),onClick:()=>{se||(w.value+=w.value?`
 /`:`/`),document.getElementById(`write`)?.focus()
 }}),G(H,{bare:!0,small:!0,iconLabel:K(`choices.open`),icon:fi,"aria-pressed":x.value,onClick:()=>x.value=!x.value})]}),le&&!O&&G(H,{bare:!0,small:!0,icon:mt,iconLabel:J(`template.title`),onClick:le}),G(`span`,{class:`grow small-text soft cut key-hint`,children:!f&&!A&&!O&&K(g?`write.back`:`write.how`,{key:Y(`whisper`)})}),A&&G(H,{bare:!0,small:!0,class:`send-and-park`,title:Y(`sendAndPark`),onClick:()=>_e(`snooze`),children:G(`span`,{class:`cut`,children:K(`park.send`)})}),fe&&G(H,{bare:!0,small:!0,class:`send-and-park`,title:Y(`sendAndComplete`),onClick:()=>_e(`complete`),children:G(`span`,{class:`cut`,children:K(`finish.send`)})}),G(H,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:O!==null,children:[g?K(`write.whisper`):de(v?`talk.sending`:`write.send`),` `,G(an,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&G(to,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,after:tt,...mg(t,tt)}),onClose:()=>t.dialog.value=null})]})}
-var s2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`,data:`language.title`}
-;function c2(e,{frame:t}){return t.op===`send`?_g(e):t.op===`consult`||t.op===`transfer`?mm(e):z(e)}
-function l2(e){let t=s2[e.frame.op]
+var c2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`,data:`language.title`}
+;function l2(e,{frame:t}){return t.op===`send`?_g(e):t.op===`consult`||t.op===`transfer`?mm(e):z(e)}
+function u2(e){let t=c2[e.frame.op]
 ;return es(e)??(t?K(t):e.frame.op)}
-var u2=`conversation-tags`
-;function d2({desk:e,one:t,onPerson:n}){let{model:r}=t
+var d2=`conversation-tags`
+;function f2({desk:e,one:t,onPerson:n}){let{model:r}=t
 ,{service:i,queue:a,phase:o,thread:s,audience:c,data:l,wasMentioned:u,isClosed:d,customer:f}=t.facts.value
 ,p=lo(r)
 ;{let e=t
@@ -783,91 +784,92 @@ var u2=`conversation-tags`
 ,x=()=>t.dialog.value=null
 ,S=$.value===`all`&&!e.isActive(t.session)&&b.value.q
 ,C=[i&&v(i),a&&O(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-;return G(`section`,{class:`sheet`,"aria-label":K(`sheet.title`,{name:g}),children:[G(ty,{desk:e,one:t,onPerson:n}),G(`div`,{class:`about`,children:[G(ts,{channel:t.facts.value.channel}),p?.kind===`email`&&G(`bdi`,{class:`address cut`,children:rs(p.address)}),l[`system.spam_suspected`]&&G(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),sc(l)&&L&&G(`span`,{class:`left-message`,children:K(`sheet.leftMessage`)}),G(`span`,{class:`soft cut`,children:C.join(`, `)}),G(p2,{desk:e,one:t}),G(`span`,{class:`grow`}),W&&G(`span`,{class:`soft`,children:K(`sheet.replyDue`,{due:la(W)})}),!_v(t)&&G(ey,{one:t})]}),S&&G(lp,{one:t,q:S}),s&&G(a_,{one:t,thread:s}),t.past.value?G(ny,{one:t,past:t.past.value}):G(fo,{model:r,describe:o===`reading`?ac:a0,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasModel?uf:void 0,prefersText:!!S,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[G(gc,{model:r}),G(tc,{model:r,explain:c2,describeWrite:l2,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>G(g2,{one:t,entry:e})}),G(fs,{model:r,explain:z})]}),!t.past.value&&G(df,{desk:e,one:t}),G(_2,{desk:e,one:t}),o!==`open`&&G(h1,{desk:e,one:t}),(o===`open`||u&&!d)&&G(f2,{desk:e,one:t,channel:p}),_&&t.dialog.value===`invite`&&G(of,{one:t,onClose:x}),_&&t.dialog.value===`park`&&G(ep,{one:t,onClose:x}),_&&p&&t.dialog.value===`merge`&&G(ap,{desk:e,one:t,address:p.address,onClose:x}),t.dialog.value===`routing`&&G(op,{session:t.session,name:g,onClose:x})]})}
-function f2({desk:e,one:t,channel:n}){let r=(ca(t.facts.value.channel)?.kind??`email`)===`email`
-;return n===void 0&&r?G(`p`,{class:`done`,children:Q(`loading`)}):G(o2,{desk:e,one:t,name:t.name,channel:n??null})}
-function p2({desk:e,one:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
+;return G(`section`,{class:`sheet`,"aria-label":K(`sheet.title`,{name:g}),children:[G(ny,{desk:e,one:t,onPerson:n}),G(`div`,{class:`about`,children:[G(ts,{channel:t.facts.value.channel}),p?.kind===`email`&&G(`bdi`,{class:`address cut`,children:rs(p.address)}),l[`system.spam_suspected`]&&G(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),sc(l)&&L&&G(`span`,{class:`left-message`,children:K(`sheet.leftMessage`)}),G(`span`,{class:`soft cut`,children:C.join(`, `)}),G(m2,{desk:e,one:t}),G(`span`,{class:`grow`}),W&&G(`span`,{class:`soft`,children:K(`sheet.replyDue`,{due:la(W)})}),!ey(t)&&G(ty,{one:t})]}),S&&G(lp,{one:t,q:S}),s&&G(a_,{one:t,thread:s}),t.past.value?G(ry,{one:t,past:t.past.value}):G(fo,{model:r,describe:o===`reading`?ac:a0,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasModel?uf:void 0,prefersText:!!S,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[G(gc,{model:r}),G(tc,{model:r,explain:l2,describeWrite:u2,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>G(_2,{one:t,entry:e})}),G(fs,{model:r,explain:z})]}),!t.past.value&&G(df,{desk:e,one:t}),G(e4,{desk:e,one:t}),o!==`open`&&G(h1,{desk:e,one:t}),(o===`open`||u&&!d)&&G(p2,{desk:e,one:t,channel:p}),_&&t.dialog.value===`invite`&&G(of,{one:t,onClose:x}),_&&t.dialog.value===`park`&&G(ep,{one:t,onClose:x}),_&&p&&t.dialog.value===`merge`&&G(ap,{desk:e,one:t,address:p.address,onClose:x}),t.dialog.value===`routing`&&G(op,{session:t.session,name:g,onClose:x})]})}
+function p2({desk:e,one:t,channel:n}){let r=(ca(t.facts.value.channel)?.kind??`email`)===`email`
+;return n===void 0&&r?G(`p`,{class:`done`,children:Q(`loading`)}):G(s2,{desk:e,one:t,name:t.name,channel:n??null})}
+function m2({desk:e,one:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
 ,s=i===`open`||i===`wrap-up`||!!o
-;return G(mc,{creates:!0,id:u2,label:K(`tags.title`),addLabel:K(`tags.add`),tags:n,available:c(r),onChange:s?e=>t.request({op:`tags`,...e}):a?n=>en(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:hr(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=hi(t)):void 0})}
-var m2=[410,413,422]
-,h2=[`already_answered`,`unread_messages`]
-;function g2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
-;return i.op===`send`?n===`refused`&&!m2.includes(a?.status??0)?G(H,{small:!0,onClick:()=>e.model.resend(t),children:K(h2.includes(a?.code??``)?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:G(H,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:K(`pending.back`)}):null}
-function _2({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
+;return G(mc,{creates:!0,id:d2,label:K(`tags.title`),addLabel:K(`tags.add`),tags:n,available:c(r),onChange:s?e=>t.request({op:`tags`,...e}):a?n=>en(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:hr(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=hi(t)):void 0})}
+var h2=[410,413,422]
+,g2=[`already_answered`,`unread_messages`]
+;function _2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
+;return i.op===`send`?n===`refused`&&!h2.includes(a?.status??0)?G(H,{small:!0,onClick:()=>e.model.resend(t),children:K(g2.includes(a?.code??``)?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:G(H,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:K(`pending.back`)}):null}
+function e4({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
 ,u=n?Math.max(0,(Date.parse(n)-Z.value)/1e3):0
 ;return cn.value?r===`open`?c&&l?G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:K(`done.parked`,{due:la(l.due)})}),G(H,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:K(`workbin.resume`)}),G(i0,{desk:e,one:t})]}):ru(t.facts.value)?G(`p`,{class:`notice quiet`,children:[G(`span`,{class:`grow`,children:[G(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),G(H,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):iu(t.facts.value)?G(`p`,{class:`notice overdue`,children:[G(gn,{}),K(`sheet.overdue`,{name:T(t.name)})]}):n?G(`p`,{class:`notice`,children:K(`sheet.closes`,{time:er(u)})}):i.get(a)?.away?G(`p`,{class:`notice quiet`,children:[G(s?re:o,{}),K(s?`sheet.awayEmail`:`sheet.away`,{name:T(t.name),email:T(s?.address??``)})]}):null:null:G(`p`,{class:`notice`,role:`status`,children:[G(ln,{}),G(`span`,{children:[G(`b`,{children:K(`lost.since`,{time:ot(ui.value)})}),` `,K(`lost.writeOn`)]})]})}
-function e4(e){let t={name:``,identifiers:[]}
+function t4(e){let t={name:``,identifiers:[]}
 ;return io(h.value?.channels,t).length===0?[]:[{group:`others`,label:J(`new.title`),icon:ut,run:()=>e.newMessage.value=t}]}
-var t4=[`break`,`lunch`,`after call work`,`training`]
-;function n4(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
+var n4=[`break`,`lunch`,`after call work`,`training`]
+;function r4(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
 ;return Object.hasOwn(t,e)?K(t[e]):e}
-var r4=()=>h.value?.reasons.length?h.value.reasons:t4
-;function i4({desk:e,onCommands:t}){let{value:n}=e.own
+var i4=()=>h.value?.reasons.length?h.value.reasons:n4
+;function a4({desk:e,onCommands:t}){let{value:n}=e.own
 ,{value:r}=e.wanted
 ,i=n?.state===`ready`
 ,o=e.socket.state.value===`connected`&&!r
 ,s=(r??n?.state)===`ready`?K(`own.ready`):K(`own.notReady`)
-,c=!i&&n?.reason&&!r?`: ${n4(n.reason)}`:``
+,c=!i&&n?.reason&&!r?`: ${r4(n.reason)}`:``
 ,l=pe()?f(e.agent):void 0
 ,u=l?ei(l):``
 ,p=!i&&u||`${s}${c}`
 ,m=a(!1)
 ,h=a(!1)
 ;return G(`header`,{children:[G(`span`,{class:`own`,children:[G(H,{id:`ready`,small:!0,"aria-pressed":i,title:K(i?`own.rest`:`own.go`),onClick:()=>{tf(),e.go(i?`not_ready`:`ready`)
-},children:[G(`span`,{class:`dot ${i&&o?`on`:``}`}),G(`span`,{class:`cut`,children:o||!n?G(`b`,{children:p}):K(`own.unsure`,{state:p})})]}),G(d,{label:K(`own.menu`),icon:L,children:[G(H,{bare:!0,onClick:()=>void e.go(`ready`),children:K(`own.ready`)}),r4().map(t=>G(H,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[K(`own.notReady`),`: `,n4(t)]},t)),l&&G(H,{bare:!0,onClick:()=>m.value=!0,children:u||K(`away.go`)}),G(H,{bare:!0,onClick:()=>h.value=!0,children:K(`own.notifications`)})]})]}),m.value&&G(tp,{agent:e.agent,onClose:()=>m.value=!1}),h.value&&G(mp,{onClose:()=>h.value=!1}),G(`span`,{class:`grow`}),e4(e).map(({label:e,run:t})=>G(H,{bare:!0,small:!0,icon:se,iconLabel:K(`list.compose`),onClick:t},e)),G(H,{bare:!0,small:!0,class:`commands`,icon:ia,onClick:t,children:[G(`span`,{class:`unseen`,children:K(`commands.title`)}),G(`kbd`,{children:Y(`commands`)})]})]})}
-function a4({desk:e}){let{state:t,reason:n}=e.own.value??{}
+},children:[G(`span`,{class:`dot ${i&&o?`on`:``}`}),G(`span`,{class:`cut`,children:o||!n?G(`b`,{children:p}):K(`own.unsure`,{state:p})})]}),G(d,{label:K(`own.menu`),icon:L,children:[G(H,{bare:!0,onClick:()=>void e.go(`ready`),children:K(`own.ready`)}),i4().map(t=>G(H,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[K(`own.notReady`),`: `,r4(t)]},t)),l&&G(H,{bare:!0,onClick:()=>m.value=!0,children:u||K(`away.go`)}),G(H,{bare:!0,onClick:()=>h.value=!0,children:K(`own.notifications`)})]})]}),m.value&&G(tp,{agent:e.agent,onClose:()=>m.value=!1}),h.value&&G(mp,{onClose:()=>h.value=!1}),G(`span`,{class:`grow`}),t4(e).map(({label:e,run:t})=>G(H,{bare:!0,small:!0,icon:se,iconLabel:K(`list.compose`),onClick:t},e)),G(H,{bare:!0,small:!0,class:`commands`,icon:ia,onClick:t,children:[G(`span`,{class:`unseen`,children:K(`commands.title`)}),G(`kbd`,{children:Y(`commands`)})]})]})}
+function o4({desk:e}){let{state:t,reason:n}=e.own.value??{}
 ;return t!==`not_ready`||n!==`no_answer`?null:G(`div`,{class:`no-answer`,role:`alert`,children:[G(`p`,{children:K(`own.noAnswer`)}),G(H,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:K(`own.go`)})]})}
-var o4=()=>document.getElementById(`write`)?.focus()
-;function s4(e,t){return[...function(e,t){let{value:n}=e.current
+var s4=()=>document.getElementById(`write`)?.focus()
+;function c4(e,t){return[...function(e,t){let{value:n}=e.current
 ;if(!n)return[];let{phase:r,inbox:i}=n.facts.value
 ,a=X(n.facts.value)
 ;return[a&&{group:`here`,label:K(i?`assign.title`:`transfer.long`),icon:dn,key:`transfer`,run:()=>fe(`transfer`)},a&&{group:`here`,label:K(`write.toColleagues`),icon:o,key:`whisper`,run:()=>function(e){let{value:t}=e.current
-;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),o4()
-}(e)},(a||r===`wrap-up`)&&{group:`here`,label:K(`finish.long`),icon:he,key:`finish`,run:c4},...(function(e){let{value:t}=e.facts
+;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),s4()
+}(e)},(a||r===`wrap-up`)&&{group:`here`,label:K(`finish.long`),icon:he,key:`finish`,run:l4},...(function(e){let{value:t}=e.facts
 ,n=X(t)&&!t.inbox
 ,r=(t.phase===`open`||t.phase===`wrap-up`)&&c(t.unit).length>0
 ,i=n?t.consults.filter(({agent:e})=>e):[]
 ;return[n&&{label:K(`invite.long`),icon:ci,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:K(`park.long`),icon:fn,key:`park`,run:()=>e.dialog.value=`park`},r&&{label:K(`tags.add`),icon:un,key:`tag`,run:()=>fe(`conversation-tags`)},...i.flatMap(t=>nf(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:tt}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))})(n),a&&!!i&&{group:`here`,label:K(`finish.spam`),icon:u,run:()=>n.complete({spam:!0})},a&&!i&&{group:`here`,label:K(`more.close`),icon:k,run:()=>n.close()},r===`open`&&!i&&{group:`here`,label:K(a?`more.leave`:`more.leaveCoaching`),icon:fa,run:()=>n.leave()},{group:`here`,label:K(`person.long`),icon:pn,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:K(`done.close`),icon:k,run:()=>e.close(n.session)}].filter(e=>e!==!1)}(e,t),...function(e,t){let[n]=e.offers.value
 ,r=n?q(n.nick,n.session):``
 ;return[n!==void 0&&{group:`self`,label:K(`offer.acceptWhom`,{name:r}),icon:he,key:`accept`,run:()=>e.accept(n)},n!==void 0&&{group:`self`,label:K(`offer.declineWhom`,{name:r}),icon:k,key:`decline`,run:()=>e.decline(n)},{group:`self`,label:K(`own.toggle`),icon:lr,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
-}(e)},...r4().map(t=>({group:`self`,label:`${K(`own.notReady`)}: ${n4(t)}`,icon:lr,run:()=>void e.go(`not_ready`,t)})),...Object.keys(_d).filter(e=>e!==ef.value).map(e=>({group:`self`,label:K(`sound.${e}`),icon:st,run:()=>function(e){ef.value=e,gd.set(`loudness`,e),ld(_d[e])
+}(e)},...i4().map(t=>({group:`self`,label:`${K(`own.notReady`)}: ${r4(t)}`,icon:lr,run:()=>void e.go(`not_ready`,t)})),...Object.keys(_d).filter(e=>e!==ef.value).map(e=>({group:`self`,label:K(`sound.${e}`),icon:st,run:()=>function(e){ef.value=e,gd.set(`loudness`,e),ld(_d[e])
 }(e)})),{group:`self`,label:K(`keys.title`),icon:fi,key:`keys`,run:t.showKeys},{group:`self`,label:K(`own.signOut`),icon:an,run:()=>void ni()}].filter(e=>e!==!1)}(e,t),...function(e){let t=t=>()=>{let n=e.lists.near(t)
 ;n&&e.choose(n)
 }
 ,n=e.held.value.map(t=>{let{last:n}=t.facts.value
 ,r=n?`, ${n.text.slice(0,60)}`:``
 ;return{group:`others`,label:`${t.name}${r}`,icon:_n,run:()=>e.choose(t.session)}})
-;return[{group:`others`,label:K(`keys.next`),icon:L,key:`next`,run:t(1)},{group:`others`,label:K(`keys.previous`),icon:mn,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:r})=>({group:`others`,label:[q(n,t),r].filter(Boolean).join(`, `),icon:_n,run:()=>e.choose(t)})),...hp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:fi,run:()=>y(_p(e),{step:!0})}))]}(e),...e4(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
+;return[{group:`others`,label:K(`keys.next`),icon:L,key:`next`,run:t(1)},{group:`others`,label:K(`keys.previous`),icon:mn,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:r})=>({group:`others`,label:[q(n,t),r].filter(Boolean).join(`, `),icon:_n,run:()=>e.choose(t)})),...hp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:fi,run:()=>y(_p(e),{step:!0})}))]}(e),...t4(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
 ,n=(t,n)=>({session:r,nick:i})=>({group:`others`,label:K(t,{name:q(i,r)}),icon:n,run:()=>void e.pull(r)})
 ;return[...t.map(n(`workbin.resumeWhom`,fn)),...im(e).map(n(`pull.takeWhom`,lr))]}(e)]}
-function c4(){let e=document.getElementById(u1)
+function l4(){let e=document.getElementById(u1)
 ;e?.contains(document.activeElement)?p1():e?.checkVisibility()?e.querySelector(`input`)?.focus():fe(d1)
 }
-function l4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:o4,part:u4}
+function u4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:s4,part:d4}
 ;if(i[e])return i[e](),!0;if(e===`nth`&&t){let e=n.lists.near(t,!0)
-;return e&&n.choose(e),e!==void 0}let a=s4(n,r).find(({key:t})=>t===e)
+;return e&&n.choose(e),e!==void 0}let a=c4(n,r).find(({key:t})=>t===e)
 ;return a?.run(),a!==void 0}
-function u4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
+function d4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
 ;e[(e.findIndex(e=>e?.closest(`aside, .roll, .composer`)?.contains(document.activeElement))+1)%e.length]?.focus()
 }
-function d4({desk:e}){return e.trouble.value?G(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,G(H,{bare:!0,small:!0,icon:k,iconLabel:K(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
-var f4=`bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi`.split(` `)
-;function p4({one:e}){let{value:t}=e.facts
+function f4({desk:e}){return e.trouble.value?G(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,G(H,{bare:!0,small:!0,icon:k,iconLabel:K(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
+var p4=`bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi`.split(` `)
+,m4=(e={})=>e[`customer.language`]!==e[`customer.language_guess`]&&e[`customer.language`]||``
+;function h4({one:e}){let{value:t}=e.facts
 ,n=K(`language.title`)
-;if(t.phase!==`open`||t.audience!==`all`)return m0(t)?G(al,{label:n,children:p(m0(t))}):null;let r=h0(t)
+;if(t.phase!==`open`||t.audience!==`all`)return h0(t)?G(al,{label:n,children:p(h0(t))}):null;let r=m4(t.data)?g0(t):h0(t)
 ,i=e.model.outbox.value.findLast(({frame:e,state:t})=>e.op===`data`&&t!==`refused`)
 ,a=i?i.frame.set:t.data
-;return G(al,{label:n,children:G(m4,{label:n,none:r?cl(`language.inferred`,{name:p(r)}):cl(`language.unknown`),chosen:a?.[`customer.language`]??``,onChoose:t=>e.request({op:`data`,...t?{set:{[f0]:t}}:{remove:[f0]}})})})}
-function m4({label:e,none:t,chosen:n,onChoose:r}){let i=B(()=>[...new Set([n,...le,...f4])].filter(Boolean).map(e=>({code:e,name:p(e)})).sort((e,t)=>e.name.localeCompare(t.name)),[n,oe.value])
+;return G(al,{label:n,children:G(g4,{label:n,none:r?cl(`language.inferred`,{name:p(r)}):cl(`language.unknown`),chosen:m4(a),onChoose:t=>e.request({op:`data`,...t?{set:{[f0]:t},remove:[p0]}:{remove:[f0]}})})})}
+function g4({label:e,none:t,chosen:n,onChoose:r}){let i=B(()=>[...new Set([n,...le,...p4])].filter(Boolean).map(e=>({code:e,name:p(e)})).sort((e,t)=>e.name.localeCompare(t.name)),[n,oe.value])
 ;return G(`select`,{class:`field`,"aria-label":e,value:n,onChange:({currentTarget:e})=>r(e.value),children:[t&&G(`option`,{value:``,children:t}),i.map(({code:e,name:t})=>G(`option`,{value:e,children:t},e))]})}
-function h4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
+function _4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
 ,{name:i}=e
 ,a=Object.entries(n).filter(([e,n])=>e!==`name`||n!==t)
-;return G(`section`,{class:`contact-section`,children:[G(`div`,{class:`row who`,children:[G(_t,{name:i,class:`big ${uc(i)}`}),G(`div`,{class:`grow`,children:[G(`h2`,{dir:`auto`,children:i}),G(g4,{facts:e.facts.value})]})]}),G(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>G(sl,{name:e,value:t},e))})]})}
-function g4({facts:e}){let{identity:t}=e
-;return G(`p`,{class:`small-text soft row`,children:[g0(e)?G(hn,{size:`small`,class:`proved`}):G(pn,{size:`small`}),G(`span`,{class:`cut`,children:t?K(`person.proved`,{identity:T(t)}):K(g0(e)?`person.verified`:`person.said`)})]})}
-var _4=[n,p0,f0,`customer.language_guess`,`system.language`,`system.locale`]
-;function e3({desk:e,one:t,children:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=t.facts.value
+;return G(`section`,{class:`contact-section`,children:[G(`div`,{class:`row who`,children:[G(_t,{name:i,class:`big ${uc(i)}`}),G(`div`,{class:`grow`,children:[G(`h2`,{dir:`auto`,children:i}),G(e3,{facts:e.facts.value})]})]}),G(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>G(sl,{name:e,value:t},e))})]})}
+function e3({facts:e}){let{identity:t}=e
+;return G(`p`,{class:`small-text soft row`,children:[_0(e)?G(hn,{size:`small`,class:`proved`}):G(pn,{size:`small`}),G(`span`,{class:`cut`,children:t?K(`person.proved`,{identity:T(t)}):K(_0(e)?`person.verified`:`person.said`)})]})}
+var t3=[n,m0,f0,p0,`system.language`,`system.locale`]
+;function n3({desk:e,one:t,children:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=t.facts.value
 ,{session:p}=t
 ,m=t.through!==``
 ,h=m||!E.value?p:``
@@ -882,65 +884,65 @@ var _4=[n,p0,f0,`customer.language_guess`,`system.language`,`system.locale`]
 ,w=C.value?.address
 ,ee=w?[{kind:`channel`,scope:l,value:w,verified:!1}]:[]
 ,te={name:x?.attributes.name??i,identifiers:x?.identifiers??ee,channel:l}
-;return G(ol,{contact:W,conversation:{session:p,name:t.name,unit:a,attributes:o,hidden:[`language`],isOwnStart:g&&!_,revision:JSON.stringify([r?.seq,W.profile.data.value?.version,s])},status:G(g4,{facts:t.facts.value}),actions:G(ao,{recipient:te,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||E.value)&&G(oo,{session:p,name:t.name,isOnChannel:l!==``,revision:d}),sections:n,readOnly:!m&&!E.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
-},children:[w&&G(sl,{name:`channel`,value:rs(w)}),G(p4,{one:t}),Object.entries(s).map(([e,t])=>!_4.includes(e)&&G(sl,{name:e,value:t},e)),L&&G(al,{label:K(`person.previous`),children:[U(L.agent),`, `,me(L.at)]})]})}
-function t3({one:e}){let{here:t,me:n,consults:r}=e.facts.value
+;return G(ol,{contact:W,conversation:{session:p,name:t.name,unit:a,attributes:o,hidden:[`language`],isOwnStart:g&&!_,revision:JSON.stringify([r?.seq,W.profile.data.value?.version,s])},status:G(e3,{facts:t.facts.value}),actions:G(ao,{recipient:te,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||E.value)&&G(oo,{session:p,name:t.name,isOnChannel:l!==``,revision:d}),sections:n,readOnly:!m&&!E.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
+},children:[w&&G(sl,{name:`channel`,value:rs(w)}),G(h4,{one:t}),Object.entries(s).map(([e,t])=>!t3.includes(e)&&G(sl,{name:e,value:t},e)),L&&G(al,{label:K(`person.previous`),children:[U(L.agent),`, `,me(L.at)]})]})}
+function r3({one:e}){let{here:t,me:n,consults:r}=e.facts.value
 ,i=[...t.values()].filter(({role:e})=>e!==`flow`)
 ;if(i.length===0)return null;let a=({role:t,nick:n})=>t===`customer`?q(n,e.session):n??``
-;return G(`section`,{children:[G(`h2`,{children:K(`people.title`)}),G(`ul`,{class:`people`,children:[i.map(t=>G(`li`,{class:n3(t)?`unseen-by-customer`:``,children:[G(_t,{name:a(t),highlighted:t.party===n,...t.role===`bot`?{icon:ua}:{}}),G(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?K(`people.you`):a(t)}),G(`span`,{class:`small-text soft`,children:function(e,t){if(e.away)return K(`people.away`);if(t.model.typists.value.has(e.party))return K(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
-;return n?K(`people.${n.mode}`):e.audience===`supervisors`?K(`people.watches`):n3(e)?K(`people.coaches`):e.role===`customer`?pc(t.model):e.party===t.facts.value.me?K(`people.youAnswer`):K(e.role===`bot`?`people.bot`:`people.answers`)}(t,e)}),X(e.facts.value)&&r.filter(({agent:e})=>e===t.agent).map(t=>G(rf,{one:e,consult:t},t.consult))]},t.party)),r.filter(({agent:e})=>!e).map(t=>G(af,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
-var n3=({audience:e=`all`})=>e!==`all`
-;function r3({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
-;return G(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":K(`person.title`),children:[G(H,{bare:!0,small:!0,class:`fold`,icon:k,iconLabel:K(`person.close`),onClick:r}),i!==`taking`&&o?G(e3,{desk:e,one:t,children:i===`open`&&s===`all`&&!!h.value?.actions?.length&&G(ff,{one:t},t.session)}):G(h4,{one:t}),i===`open`&&j(o)?.assist&&G(sf,{one:t}),!a&&G(t3,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&G(up,{one:t})]})}
-var i3=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
-,a3=D(i3())
-;addEventListener(`hashchange`,()=>a3.value=i3());
-function o3({desk:e,session:t}){R(()=>ht(()=>e.socket.lastReceivedAt),[e]);
+;return G(`section`,{children:[G(`h2`,{children:K(`people.title`)}),G(`ul`,{class:`people`,children:[i.map(t=>G(`li`,{class:i3(t)?`unseen-by-customer`:``,children:[G(_t,{name:a(t),highlighted:t.party===n,...t.role===`bot`?{icon:ua}:{}}),G(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?K(`people.you`):a(t)}),G(`span`,{class:`small-text soft`,children:function(e,t){if(e.away)return K(`people.away`);if(t.model.typists.value.has(e.party))return K(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
+;return n?K(`people.${n.mode}`):e.audience===`supervisors`?K(`people.watches`):i3(e)?K(`people.coaches`):e.role===`customer`?pc(t.model):e.party===t.facts.value.me?K(`people.youAnswer`):K(e.role===`bot`?`people.bot`:`people.answers`)}(t,e)}),X(e.facts.value)&&r.filter(({agent:e})=>e===t.agent).map(t=>G(rf,{one:e,consult:t},t.consult))]},t.party)),r.filter(({agent:e})=>!e).map(t=>G(af,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
+var i3=({audience:e=`all`})=>e!==`all`
+;function a3({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
+;return G(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":K(`person.title`),children:[G(H,{bare:!0,small:!0,class:`fold`,icon:k,iconLabel:K(`person.close`),onClick:r}),i!==`taking`&&o?G(n3,{desk:e,one:t,children:i===`open`&&s===`all`&&!!h.value?.actions?.length&&G(ff,{one:t},t.session)}):G(_4,{one:t}),i===`open`&&j(o)?.assist&&G(sf,{one:t}),!a&&G(r3,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&G(up,{one:t})]})}
+var o3=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
+,s3=D(o3())
+;addEventListener(`hashchange`,()=>s3.value=o3());
+function c3({desk:e,session:t}){R(()=>ht(()=>e.socket.lastReceivedAt),[e]);
 let n=a(!1)
 ,{value:r}=e.current
 ,i=e.offers.value.find(e=>e.session===t)
-;return G(`div`,{class:`staff desk embedded`,children:[G(`main`,{children:[r&&!i?G(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[G(d2,{desk:e,one:r,onPerson:()=>n.value=!n.value}),G(r3,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:i?G(`ul`,{"aria-label":K(`offer.title`),children:G(tu,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):G(`p`,{role:`status`,children:K(`embedded.notYours`)})})}),G(d4,{desk:e})]}),e.newMessage.value&&G(mf,{desk:e,recipient:e.newMessage.value}),G(`footer`,{class:`status ${cn.value?``:`lost`}`,children:[G(`h1`,{class:`unseen`,children:`Holdfast`}),G(`span`,{class:`grow`}),G(ft,{state:e.socket.state.value})]})]})}
-var s3=5e3
-,c3=6e4
-,l3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
-,u3=Date.now()
+;return G(`div`,{class:`staff desk embedded`,children:[G(`main`,{children:[r&&!i?G(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[G(f2,{desk:e,one:r,onPerson:()=>n.value=!n.value}),G(a3,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:i?G(`ul`,{"aria-label":K(`offer.title`),children:G(tu,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):G(`p`,{role:`status`,children:K(`embedded.notYours`)})})}),G(f4,{desk:e})]}),e.newMessage.value&&G(mf,{desk:e,recipient:e.newMessage.value}),G(`footer`,{class:`status ${cn.value?``:`lost`}`,children:[G(`h1`,{class:`unseen`,children:`Holdfast`}),G(`span`,{class:`grow`}),G(ft,{state:e.socket.state.value})]})]})}
+var l3=5e3
+,u3=6e4
+,d3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
+,f3=Date.now()
 ;for(let e
- of l3)addEventListener(e,()=>u3=Date.now());
-var d3=()=>!document.hidden&&Date.now()-u3<c3
-;function f3(e,t){u3=Date.now();
+ of d3)addEventListener(e,()=>f3=Date.now());
+var p3=()=>!document.hidden&&Date.now()-f3<u3
+;function m3(e,t){f3=Date.now();
 let n=!1
-,r=()=>{(n=!d3())||e()
+,r=()=>{(n=!p3())||e()
 }
 ,i=()=>{n&&r()
 }
 ,a=setInterval(r,t)
 ;for(let e
- of l3)addEventListener(e,i);
+ of d3)addEventListener(e,i);
 return()=>{clearInterval(a);
 for(let e
- of l3)removeEventListener(e,i)
+ of d3)removeEventListener(e,i)
 }}
-var p3=20
-,m3=100
-,h3=s3/4
-,g3=[`mine`,`unattended`,`open`,`waiting`]
-;async function _3(e,t){let n={entries:[],cursor:``,partial:!1}
-,r=g3.includes(e.view)&&{order:`priority`}
+var h3=20
+,g3=100
+,_3=l3/4
+,e6=[`mine`,`unattended`,`open`,`waiting`]
+;async function t6(e,t){let n={entries:[],cursor:``,partial:!1}
+,r=e6.includes(e.view)&&{order:`priority`}
 ;for(let i=0
 ;i<t.pages;i+=1){let i=await N(`GET /v1/inbox`,{query:{...e,...r,cursor:n.cursor,limit:50}})
-;if(n.entries.push(...i.entries),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+h3
+;if(n.entries.push(...i.entries),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+_3
 }return{...n,entries:e1(n.entries)}}
-var e6=class extends ii{constructor(e){let t={pages:p3,notBefore:0}
-;super(()=>(t.notBefore=0,Promise.all(e.map(e=>_3(e,t))))),this.entries=P(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=P(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
+var n6=class extends ii{constructor(e){let t={pages:h3,notBefore:0}
+;super(()=>(t.notBefore=0,Promise.all(e.map(e=>t6(e,t))))),this.entries=P(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=P(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
 }
-async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+p3,e?m3:0),await this.load())
+async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+h3,e?g3:0),await this.load())
 }
 }
-,t6=[`waiting`,`answered`,`filing`,`finished`]
-;function n6({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
-var r6={waiting:(e,t)=>i6(e.since??`~`,t.since??`~`),answered:(e,t)=>i6(t.last?.at??``,e.last?.at??``),filing:(e,t)=>i6(e.last?.at??``,t.last?.at??``),finished:(e,t)=>i6(t.doneAt,e.doneAt)}
-,i6=(e,t)=>e<t?-1:+(e>t)
-;function a6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
+,r6=[`waiting`,`answered`,`filing`,`finished`]
+;function i6({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
+var a6={waiting:(e,t)=>o6(e.since??`~`,t.since??`~`),answered:(e,t)=>o6(t.last?.at??``,e.last?.at??``),filing:(e,t)=>o6(e.last?.at??``,t.last?.at??``),finished:(e,t)=>o6(t.doneAt,e.doneAt)}
+,o6=(e,t)=>e<t?-1:+(e>t)
+;function s6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
 ,{value:l}=t.unread
 ,{name:u}=t
 ,d=t.model.typists.value.has(o)
@@ -951,35 +953,35 @@ var r6={waiting:(e,t)=>i6(e.since??`~`,t.since??`~`),answered:(e,t)=>i6(t.last?.
 ,g=G(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[m&&G(`b`,{class:`draft`,children:[K(`line.draft`),` `]}),h]})
 ,_=iu(t.facts.value)
 ;return G(i1,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:_}:null,time:r&&la(r.at),badges:G(V,{children:[l>0&&G(`span`,{class:`count`,children:[l,G(`span`,{class:`unseen`,children:[` `,K(`line.unread`,{count:l})]})]}),G(ts,{channel:c,bare:!0}),_&&G(`span`,{class:`overdue`,children:K(`line.overdue`)}),s&&G(`span`,{class:`invited ${s}`,children:K(`invite.${s}`)}),n&&g]}),children:!n&&g})}
-function o6({title:e,class:t,action:n,children:r,count:i=r.length}){return r.length===0?null:G(`section`,{class:t,"aria-label":e,children:[G(`h2`,{children:[G(`b`,{children:e}),` `,i]}),n,G(`ul`,{children:r})]})}
-var s6=[`waiting`,`answered`,`filing`]
-,c6=8e3
-,l6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
-;function u6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
+function c6({title:e,class:t,action:n,children:r,count:i=r.length}){return r.length===0?null:G(`section`,{class:t,"aria-label":e,children:[G(`h2`,{children:[G(`b`,{children:e}),` `,i]}),n,G(`ul`,{children:r})]})}
+var l6=[`waiting`,`answered`,`filing`]
+,u6=8e3
+,d6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
+;function f6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
 ,u=l===`done`?`closed`:l===`wrap-up`?`wrap_up`:`active`
 ;return{...o_,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
-function d6({desk:e,part:t,chats:n}){return G(o6,{class:t,title:K(`list.${t}`),children:n.map(n=>G(a6,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
-function f6({desk:e,calm:{order:t,handlers:n}}){let r=s6.flatMap(n=>l6(e,t[n])).map(u6)
+function p6({desk:e,part:t,chats:n}){return G(c6,{class:t,title:K(`list.${t}`),children:n.map(n=>G(s6,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
+function m6({desk:e,calm:{order:t,handlers:n}}){let r=l6.flatMap(n=>d6(e,t[n])).map(f6)
 ;return pi(()=>{e.lists.liveRows.value=r
-}),G(`div`,{class:`live-chats`,...n,children:s6.map(n=>G(d6,{desk:e,part:n,chats:l6(e,t[n])},n))})}
-var p6=t(async()=>(await M(async()=>{let{default:e}=await import(`./review-Review.js`)
+}),G(`div`,{class:`live-chats`,...n,children:l6.map(n=>G(p6,{desk:e,part:n,chats:d6(e,t[n])},n))})}
+var h6=t(async()=>(await M(async()=>{let{default:e}=await import(`./review-Review.js`)
 ;return{default:e}},__vite__mapDeps([45,1,2,46]),import.meta.url)).default)
-,m6=200
-;function h6(e,{agent:t=``,queue:n=``}){let r=t&&pe()?[{view:`parked`,agent:t}]:[]
+,g6=200
+;function _6(e,{agent:t=``,queue:n=``}){let r=t&&pe()?[{view:`parked`,agent:t}]:[]
 ;return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n},...r],open:[{view:e,agent:t,queue:n},...r],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
-function g6({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=b
+function eb({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=b
 ,o=t===`mine`&&(i.agent??e.agent)===e.agent
-,s=function(e,t,n){let r=h6(t,b.value)
-,i=B(()=>n?e.lists.mine:new e6(r),[JSON.stringify(r)])
+,s=function(e,t,n){let r=_6(t,b.value)
+,i=B(()=>n?e.lists.mine:new n6(r),[JSON.stringify(r)])
 ,a=ha(()=>am(e)[t]).value
 ,o=()=>n||e.bulk.selected.peek().length>0||Date.now()<i.scan.notBefore||void i.load()
 ;return R(()=>(e.lists.readRest=()=>i.readMore(!0),i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value]),R(()=>{let e=t===`follow_up`||!a||i.entries.peek().length===0
-;i.data.peek()&&(d3()||e&&!document.hidden)&&o()
-},[a]),R(()=>f3(o,s3),[i]),i}(e,t,o)
+;i.data.peek()&&(p3()||e&&!document.hidden)&&o()
+},[a]),R(()=>m3(o,l3),[i]),i}(e,t,o)
 ,c=function(e){let t=F(void 0)
 ,{value:n}=e.lists.assigned
 ;return t.current=[...n,t.current].find(t=>t?.mentioned&&t.session===e.chosen.value),t.current?[t.current,...n]:n}(e)
-,l=a(o?m6:50)
+,l=a(o?g6:50)
 ,u=e=>function(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o}=e
 ,s=t1(e)
 ,c=e.agent??e.workbin?.match(/^agent:(.*)/)?.[1]
@@ -994,7 +996,7 @@ function g6({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=b
 ,f=d?f_(d).filter(u):[]
 ,p=d&&i.tag?f_(d).length:0
 ,h=[...f,...o?c:s.entries.value]
-,g=s6.flatMap(e=>n[e])
+,g=l6.flatMap(e=>n[e])
 ,_=function(e,t){let n=e=>Date.parse(u_(e)??e.inbox?.last_activity??``)||0
 ,r=e1(e).sort((e,t)=>n1(t)-n1(e)||n(e)-n(t))
 ;return __.map(e=>[e,r.filter(n=>function(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?u_(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}(n,t)===e)]).filter(([,e])=>e.length>0)}(function(e,t){let n=F(t)
@@ -1005,100 +1007,100 @@ of t)i.delete(e);
 return n.current.forEach((t,n)=>{i.delete(t.session)&&!e.isActive(t.session)&&r.splice(n,0,t)
 }),r.push(...e.bulk.restored.filter(({session:e})=>i.has(e))),n.current=r,r}(e,h).filter(e=>u(e)&&!g.includes(e.session)),o)
 ,v=_.flatMap(([,e])=>e)
-,W=l6(e,o?n.finished:[]).filter(e=>u(u6(e))&&!v.some(({session:t})=>t===e.session))
-,L=[...v,...W.map(u6)]
+,W=d6(e,o?n.finished:[]).filter(e=>u(f6(e))&&!v.some(({session:t})=>t===e.session))
+,L=[...v,...W.map(f6)]
 ;pi(()=>{e.lists.viewRows.value=L
 });
-let x=(o||!!d)&&l6(e,g).some(e=>u(u6(e)))
+let x=(o||!!d)&&d6(e,g).some(e=>u(f6(e)))
 ,S=_.some(([,e])=>e.length>l.value)
 ,C=S||s.hasMore.value
 ,w=()=>{l.value+=50,S||s.readMore()
 }
 ,ee=({session:t},n)=>n<l.value||t===e.chosen.value
-;return G(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>G(o6,{class:`entries`,title:Q(`group.${t}`),count:n.length,action:G(_6,{desk:e,group:t,groups:new Map(_)}),children:n.filter(ee).map(t=>G(l1,{desk:e,entry:t},t.session))},t)),C&&G(H,{bare:!0,small:!0,class:`more`,onClick:w,children:Q(`more`)}),G(d6,{desk:e,part:`finished`,chats:W}),G(eb,{listing:s,view:t,isEmpty:L.length===0&&!C&&!x,omitted:d?d.more.waiting+d.more.open+p:0}),t===`follow_up`&&G(p6,{})]})}
-function _6({desk:e,group:t,groups:n}){let r=n.get(t)??[]
+;return G(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>G(c6,{class:`entries`,title:Q(`group.${t}`),count:n.length,action:G(tb,{desk:e,group:t,groups:new Map(_)}),children:n.filter(ee).map(t=>G(l1,{desk:e,entry:t},t.session))},t)),C&&G(H,{bare:!0,small:!0,class:`more`,onClick:w,children:Q(`more`)}),G(p6,{desk:e,part:`finished`,chats:W}),G(nb,{listing:s,view:t,isEmpty:L.length===0&&!C&&!x,omitted:d?d.more.waiting+d.more.open+p:0}),t===`follow_up`&&G(h6,{})]})}
+function tb({desk:e,group:t,groups:n}){let r=n.get(t)??[]
 ,i=t===`queued`&&r.some(c_)&&n.get(`waiting`)
 ,a=t=>()=>{let n=t.map(({session:e})=>e)
 ;e.bulk.select(n,!0)
 }
 ,o=Q(`select.group.label`,{group:Q(`group.${t}`)})
 ;return G(`div`,{class:`select-group`,children:[i&&G(H,{bare:!0,small:!0,onClick:a([...r,...i]),children:Q(`select.waiting`)}),r.length>1&&G(H,{bare:!0,small:!0,"aria-label":o,onClick:a(r),children:Q(`select.group`)})]})}
-function eb({listing:e,view:t,isEmpty:n,omitted:r}){let[i,a]=[e.data.value,e.problem.value]
+function nb({listing:e,view:t,isEmpty:n,omitted:r}){let[i,a]=[e.data.value,e.problem.value]
 ;if(a)return G(dt,{text:x()?hi(a):``});let o=[n&&Q(i?g_(b.value)?`empty.filtered`:`empty.${t}`:`loading`),e.hasMore.value&&Q(`checked`,{count:e.entries.value.length}),i?.some(({partial:e})=>e)&&Q(`partial`),r>0&&Q(`omitted`,{count:r})]
 ;return G(`p`,{class:`remarks`,"aria-live":`polite`,children:o.filter(Boolean).join(` `)})}
-var tb=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
-;function nb(){let[e,t]=[b.value,function(){let{queues:e=[],services:t=[],channels:n=[],agents:r=[],units:i=[]}=h.value??{}
+var rb=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
+;function ib(){let[e,t]=[b.value,function(){let{queues:e=[],services:t=[],channels:n=[],agents:r=[],units:i=[]}=h.value??{}
 ,a=$.value!==`mine`||E.value
-;return{state:tb.map(e=>({value:e,label:Q(`status.${e}`,{time:ne(na.value)})})),queue:e.map(({queue:e})=>({value:e,label:O(e)})),service:t.map(({service:e})=>({value:e,label:v(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:lt(e)}))],agent:a?r.map(e=>({value:e.agent,label:_i(e)})):[],unit:i.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:c().map(e=>({value:e,label:rt(e)}))}}()]
+;return{state:rb.map(e=>({value:e,label:Q(`status.${e}`,{time:ne(na.value)})})),queue:e.map(({queue:e})=>({value:e,label:O(e)})),service:t.map(({service:e})=>({value:e,label:v(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:lt(e)}))],agent:a?r.map(e=>({value:e.agent,label:_i(e)})):[],unit:i.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:c().map(e=>({value:e,label:rt(e)}))}}()]
 ,n=e.text??``
 ,r=()=>y({..._p(`all`),q:n.trim()},{step:!0})
 ;return G(V,{children:[G(`div`,{class:`find`,role:`search`,children:[G(ia,{}),G(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>y({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),G(d,{label:Q(`filter`),icon:sn,class:`bare`,form:!0,lazy:!0,children:G(`form`,{children:m_.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&oi.value?G(si,{label:Q(`filter.agent`),choices:t.agent,chosen:U(e[n]??``),onChange:e=>y({agent:e})},n):G(pa,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>y({[n]:e.value})},n))})})]}),G(`div`,{class:`chips`,children:[m_.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?U:String)(e[n]??``)
 ;return G(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>y({[n]:``}),children:[r,G(k,{size:`small`})]},n)}),m_.some(t=>e[t])&&G(pp,{}),n!==``&&G(H,{small:!0,icon:ia,onClick:r,children:Q(`search.all`)})]})]})}
-function rb({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
+function ab({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
 ;pi(()=>e.bulk.clear(),[n]);
 let{value:r}=e.offers
 ,i=function(e){let t=a(!1)
 ,n=F(e.order.peek())
 ,r=F(void 0)
 ,{value:i}=e.order
-;n.current=t.value?function(e,t){let n=new Set(t6.flatMap(e=>t[e]))
-,r=new Set(t6.flatMap(t=>e[t]))
+;n.current=t.value?function(e,t){let n=new Set(r6.flatMap(e=>t[e]))
+,r=new Set(r6.flatMap(t=>e[t]))
 ,i=i=>[...e[i].filter(e=>n.has(e)),...t[i].filter(e=>!r.has(e))]
 ;return{waiting:i(`waiting`),answered:i(`answered`),filing:i(`filing`),finished:i(`finished`)}}(n.current,i):i;
 let o=()=>{clearTimeout(r.current),t.value=!1
 }
-,s=()=>{clearTimeout(r.current),r.current=setTimeout(o,c6),t.value=!0
+,s=()=>{clearTimeout(r.current),r.current=setTimeout(o,u6),t.value=!0
 }
 ;R(()=>o,[]);
 let c={onPointerMove:s,onPointerLeave:o,onFocusIn:s,onFocusOut:o}
 ;return{order:n.current,handlers:c}}(e)
-;return G(`aside`,{class:`lines`,"aria-label":K(`list.title`),children:[G(`h1`,{class:`unseen`,children:K(`list.title`)}),G(i4,{desk:e,onCommands:t}),G(`p`,{class:`unseen`,role:`alert`,children:r[0]&&eu(r[0],`notify.offer`)}),G(ib,{desk:e}),G(om,{desk:e}),G(a4,{desk:e}),G(ab,{desk:e}),G(`ul`,{class:`offers`,"aria-label":K(`offer.title`),children:r.map((t,n)=>G(tu,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),G(f6,{desk:e,calm:i}),n===`all`?G(sp,{desk:e}):G(V,{children:[G(nb,{}),G(g6,{desk:e,view:n,calm:i},n)]}),G(np,{desk:e})]})}
-function ib({desk:e}){let t=[...e.held.value.filter(({facts:e})=>iu(e.value)).map(({name:e})=>K(`sheet.overdue`,{name:T(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>K(`notify.reply`,{name:T(q(e,t))}))]
+;return G(`aside`,{class:`lines`,"aria-label":K(`list.title`),children:[G(`h1`,{class:`unseen`,children:K(`list.title`)}),G(a4,{desk:e,onCommands:t}),G(`p`,{class:`unseen`,role:`alert`,children:r[0]&&eu(r[0],`notify.offer`)}),G(ob,{desk:e}),G(om,{desk:e}),G(o4,{desk:e}),G(sb,{desk:e}),G(`ul`,{class:`offers`,"aria-label":K(`offer.title`),children:r.map((t,n)=>G(tu,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),G(m6,{desk:e,calm:i}),n===`all`?G(sp,{desk:e}):G(V,{children:[G(ib,{}),G(eb,{desk:e,view:n,calm:i},n)]}),G(np,{desk:e})]})}
+function ob({desk:e}){let t=[...e.held.value.filter(({facts:e})=>iu(e.value)).map(({name:e})=>K(`sheet.overdue`,{name:T(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>K(`notify.reply`,{name:T(q(e,t))}))]
 ;return G(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
-function ab({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
+function sb({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
 ,n=[...e.conversations.value.values()].filter(n=>!n.isHeld&&n!==e.current.value&&t(n))
 ;return G(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>G(H,{small:!0,icon:gn,onClick:()=>e.choose(t),children:G(`span`,{class:`cut`,children:K(`list.rejected`,{name:T(n)})})},t))})}
-var ob=2
-,sb=({frame:e})=>e.op===`send`||e.op===`note`
-;function cb({desk:e}){let{value:t}=e.own
+var cb=2
+,lb=({frame:e})=>e.op===`send`||e.op===`note`
+;function ub({desk:e}){let{value:t}=e.own
 ,n=t?.load??0
 ,r=t?.work?.map(({work:e,weight:t})=>`${T(e)} (${t})`).join(`, `)
-,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(sb).length,0)
-,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,ob)
+,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(lb).length,0)
+,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,cb)
 ;return G(V,{children:[t&&G(`span`,{children:[G(`b`,{children:n}),` `,K(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&G(`span`,{class:`cut`,children:K(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>G(`span`,{children:[O(e),`:`,` `,t?K(`status.line`,{count:t,time:n?er(et(n)):``}):K(`status.nobody`)]},e)),!cn.value&&G(V,{children:[i>0&&G(`span`,{children:K(`status.unsent`,{count:i})}),G(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:K(`status.try`)})]}),od.value&&ef.value!==`off`&&G(`span`,{class:`mute`,children:K(`status.mute`)})]})}
-function lb({desk:e}){let t=e.own.value?.state===`ready`
+function db({desk:e}){let t=e.own.value?.state===`ready`
 ,n=e.lists.listed.value.length>0||Object.values(am(e)).some(Boolean)
 ,r=e.board.value?.queues.reduce((e,{waiting:t})=>e+t,0)
 ,[i]=e.offers.value
-;return i?G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(db,{}),G(`h2`,{children:eu(i,`title.offer`)}),G(`p`,{children:K(`empty.offer`,{key:Y(`accept`)})})]})}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(db,{}),G(`h2`,{children:r?K(`empty.queued`,{count:r}):K(n||r===void 0?`empty.some`:`empty.nobody`)}),G(`p`,{children:K(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&G(H,{primary:!0,onClick:()=>{tf(),e.go(`ready`)
+;return i?G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(pb,{}),G(`h2`,{children:eu(i,`title.offer`)}),G(`p`,{children:K(`empty.offer`,{key:Y(`accept`)})})]})}):G(`section`,{class:`sheet wide`,"aria-label":K(`empty.title`),children:G(`div`,{class:`empty`,children:[G(pb,{}),G(`h2`,{children:r?K(`empty.queued`,{count:r}):K(n||r===void 0?`empty.some`:`empty.nobody`)}),G(`p`,{children:K(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&G(H,{primary:!0,onClick:()=>{tf(),e.go(`ready`)
 },children:K(`own.go`)})]})})}
-function ub({desk:e,session:t}){let{value:n}=e.visits.reading
+function fb({desk:e,session:t}){let{value:n}=e.visits.reading
 ,r=n?.problem.value
 ,i=e.lists.entryOf(t)
 ,a=i?.readable===!1
 ,o=r?.code===`session_erased`?`erased`:`gone`
 ,s=i?q(i.nick,t):Q(`conversation`)
-;return G(`section`,{class:`sheet wide`,"aria-label":s,children:[G(`header`,{children:[G(gv,{desk:e}),G(`h2`,{class:`cut`,dir:`auto`,children:s})]}),G(`div`,{class:`empty`,children:[G(`p`,{role:`status`,children:Q(a?`unreadable`:r||!n?o:`loading`)}),a&&G(H,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
-var db=()=>G(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[G(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),G(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),G(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),G(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),G(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
-,fb=5e3
-,pb=D(!1)
-,mb=P(()=>!oi.value||pb.value||$.value===`open`||$.value===`all`)
-;function hb(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:mb.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
+;return G(`section`,{class:`sheet wide`,"aria-label":s,children:[G(`header`,{children:[G(_v,{desk:e}),G(`h2`,{class:`cut`,dir:`auto`,children:s})]}),G(`div`,{class:`empty`,children:[G(`p`,{role:`status`,children:Q(a?`unreadable`:r||!n?o:`loading`)}),a&&G(H,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
+var pb=()=>G(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[G(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),G(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),G(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),G(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),G(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
+,mb=5e3
+,hb=D(!1)
+,gb=P(()=>!oi.value||hb.value||$.value===`open`||$.value===`all`)
+;function _b(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:gb.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
 }
-var gb
-;async function _b(){let{services:e,revision:t}=h.peek()??{}
-;if(!e?.some(mr)||t&&t===gb)return;let n=await N(`GET /v1/workbins`,{query:oi.peek()?{agents:`none`}:{}}).catch(()=>null)
-;n&&([i.value,gb]=[n.workbins,t])
+var e8
+;async function t8(){let{services:e,revision:t}=h.peek()??{}
+;if(!e?.some(mr)||t&&t===e8)return;let n=await N(`GET /v1/workbins`,{query:oi.peek()?{agents:`none`}:{}}).catch(()=>null)
+;n&&([i.value,e8]=[n.workbins,t])
 }
-async function e8({socket:e,lists:t,board:n}){let r=oi.peek()&&n.peek()!==null
-;r&&(hb(e),await gr(Math.random()*fb),e.state.peek()!==`connected`)||(await po(),r||hb(e),await _b(),t.refresh(r?[0]:void 0))
+async function n8({socket:e,lists:t,board:n}){let r=oi.peek()&&n.peek()!==null
+;r&&(_b(e),await gr(Math.random()*mb),e.state.peek()!==`connected`)||(await po(),r||_b(e),await t8(),t.refresh(r?[0]:void 0))
 }
-var t8=class extends Error{}
-;function n8(e){let{code:t}=e
+var r8=class extends Error{}
+;function i8(e){let{code:t}=e
 ;return t===`unread_messages`?Q(`failed.unread`):t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):z(e)}
-var r8=e=>e instanceof t8?e.message:hi(e,n8)
-,i8=4
-,a8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.running=Promise.resolve(),this.selectedAt=0,this.seen=new Map,this.rows=e
+var a8=e=>e instanceof r8?e.message:hi(e,i8)
+,o8=4
+,s8=class{constructor(e){this.selected=D([]),this.results=D([]),this.total=D(0),this.restored=[],this.running=Promise.resolve(),this.selectedAt=0,this.seen=new Map,this.rows=e
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.restored=[],this.selected.value=[],this.isRunning||(this.total.value=0)
@@ -1120,15 +1122,16 @@ let r=e.map(e=>this.asSelected(e)).values()
 stop(){this.total.value=Math.min(this.total.value,this.results.value.length+1)
 }
 async undo(e){this.stop(),await this.running;
-let t=this.results.value.filter(({isUndoable:e})=>e).map(({entry:e})=>e)
-;t.length>0&&await this.run(t.reverse(),e,i8)
+let t=this.results.value.filter(({isUndoable:e})=>e)
+,n=t.map(({entry:e})=>e)
+;t[0]&&await this.run(n.reverse(),t[0].undo??e,o8)
 }
 async runEach(e,t){for(let n
- of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:r8(e)}))
+ of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:a8(e)}))
 ;this.results.value=[...this.results.value,e],e.isDone&&this.select([n.session],!1)
 }}
 }
-;function o8(e,t){if(e.awaitsUploads.peek())return;let n=t=>e.facts.value.phase===`open`&&e.model.outbox.value.some(({frame:e,state:n})=>e.op===`send`&&n===t)
+;function c8(e,t){if(e.awaitsUploads.peek())return;let n=t=>e.facts.value.phase===`open`&&e.model.outbox.value.some(({frame:e,state:n})=>e.op===`send`&&n===t)
 ,r=()=>n(`refused`)||!!e.model.files?.uploads.value.some(({error:e})=>e)
 ,i=()=>!r()&&(e.isSending.value||n(`sending`)||!!e.draft(`uploads`).value||!!e.model.files?.uploads.value.length)
 ,a=()=>{r()?e.trouble.value=K(`finish.fileFailed`):t()
@@ -1140,29 +1143,29 @@ let s=S(()=>{i()||queueMicrotask(()=>{s(),e.awaitsUploads.value&&(e.awaitsUpload
 })
 })
 }
-var s8=30
-,c8=3e3
-,l8=5
-,u8=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
-,d8=class{constructor(e){this.since=D(null),this.isOutdated=!1,this.isReading=!1,this.read=e
+var l8=30
+,u8=3e3
+,d8=5
+,f8=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
+,p8=class{constructor(e){this.since=D(null),this.isOutdated=!1,this.isReading=!1,this.read=e
 }
 async refresh(){if(this.isOutdated=!0,!this.isReading){this.isReading=!0;
 for(let e=0
-;this.isOutdated&&e<=l8;){await new Promise(t=>setTimeout(t,e?c8:s8)),this.isOutdated=!1;
+;this.isOutdated&&e<=d8;){await new Promise(t=>setTimeout(t,e?u8:l8)),this.isOutdated=!1;
 try{this.since.value=await this.read(),e=0
 }catch{this.isOutdated=!0,e+=1
 }}this.isReading=!1
 }}
 }
-,f8=e=>N(`GET /v1/sessions/{session}`,{path:{session:e}})
-,p8=[`data`,`delivery_target_added`,`delivery_target_removed`]
-,m8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
-,h8=class{constructor(e,t,n){this.fresh=D(void 0),this.past=D(null),this.dialog=D(null),this.trouble=D(``),this.isSending=D(!1),this.awaitsUploads=D(!1),this.pinned=D(0),this.reportedSeen=0,this.canSnoozeLive=D(!1),this.seen=D(0),this.next=nu,this.session=e,this.store=t.store,this.agent=t.agent,this.source=D(n),this.to=D(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
+,m8=e=>N(`GET /v1/sessions/{session}`,{path:{session:e}})
+,h8=[`data`,`delivery_target_added`,`delivery_target_removed`]
+,g8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
+,_8=class{constructor(e,t,n){this.fresh=D(void 0),this.past=D(null),this.dialog=D(null),this.trouble=D(``),this.isSending=D(!1),this.awaitsUploads=D(!1),this.pinned=D(0),this.reportedSeen=0,this.canSnoozeLive=D(!1),this.seen=D(0),this.next=nu,this.session=e,this.store=t.store,this.agent=t.agent,this.source=D(n),this.to=D(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
 let r=sr.now()
 ,i=()=>n!==`record`&&!this.next.inbox&&!this.next.isClosed
-,a=new d8(async()=>{let n=i()&&(t.conversations?.peek().has(e)??!0)?await(t.readStatus??f8)(e):{}
+,a=new p8(async()=>{let n=i()&&(t.conversations?.peek().has(e)??!0)?await(t.readStatus??m8)(e):{}
 ;return this.canSnoozeLive.value=!!n.can_snooze,n.waiting_since??null})
-,o=o=>{n!==`record`&&Date.parse(o.at)>=r&&(m8.includes(o.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),o.type===`linked`&&o.relation===`merged_from`&&function(e,t,n){for(let r
+,o=o=>{n!==`record`&&Date.parse(o.at)>=r&&(g8.includes(o.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),o.type===`linked`&&o.relation===`merged_from`&&function(e,t,n){for(let r
  of[`all`,`staff`]){let[i,a]=[new tg(e.store,`session.${t}.draft`,r),e.written(r)]
 ;if(!i.parts.some(Boolean))continue;let o=_h(a.cc(n),i.cc({}))
 ;i.quote.value=``,a.restore(i.parts),r===`all`&&a.change({cc:o}),i.clear()
@@ -1176,7 +1179,7 @@ let s=o.type===`message_redacted`&&o.field?this.model.eventList:[o]
 ,l=(t.by_staff??a[`system.started_by`])===n
 ;return{...nu,service:e,channel:r,unit:s,thread:c,contact:i,data:a,identity:o,isOwnStart:l}}case`joined`:return du(e,t.party,n);case`left`:return fu(e,t,n);case`away`:case`back`:return{...e,here:gu(e.here,t.party,{away:t.type===`away`})};case`message`:return pu(e,t);case`notice`:return hu(e,t);case`attachment_pending`:return pu(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return su(e,t.of,t.text,t.seq);case`message_deleted`:return su(e,t.of,``);case`message_redacted`:return t.field?e:cu(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:_u(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?ou({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return lu(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
 ;return{...e,isClosed:!0,phase:t,since:null,closesAt:null,parked:null,overdue:null,completing:null}}case`concluded`:{let r=t.agent===e.assigned?{...e,assigned:``}:e
-;return t.agent===n?ou(r,t.at):r}case`stopped`:return ou(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return uu(e,t,n);default:return t.type,e}}(e,n,t.agent),this.next),i()&&((o.type===`notice`?o.kind===`file`||o.kind===`url`:u8.includes(o.type))||p8.includes(o.type))&&a.refresh()
+;return t.agent===n?ou(r,t.at):r}case`stopped`:return ou(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return uu(e,t,n);default:return t.type,e}}(e,n,t.agent),this.next),i()&&((o.type===`notice`?o.kind===`file`||o.kind===`url`:f8.includes(o.type))||h8.includes(o.type))&&a.refresh()
 }
 ;this.model=n===`record`?ic(e,{onEvent:o}):t.socket.open(e,{serverStarts:n===`assigned`,onEvent:o});
 let s=P(()=>this.model.events.value.length?this.next:nu)
@@ -1222,12 +1225,12 @@ get canPark(){let{value:e}=this.facts
 ;return X(e)&&!!(e.inbox||t?.async||n||this.canSnoozeLive.value)}
 park(e={}){this.request({op:`park`,after:this.lastShown,...e})
 }
-complete({after:e=this.lastShown,with_reply:t,...n}={}){o8(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
+complete({after:e=this.lastShown,with_reply:t,...n}={}){c8(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
 ;this.request({op:`conclude`,after:e,...r,...n})
 })
 }
 close(){let e=this.lastShown
-;o8(this,()=>this.request({op:`close`,after:e}))
+;c8(this,()=>this.request({op:`close`,after:e}))
 }
 async readLateEvents(){for(let e
  of await fc(this.session))e.seq>this.lastShown&&this.model.receive({event:e});
@@ -1255,12 +1258,12 @@ news(){let{customer:e,read:t,consults:n}=this.facts.value
 ;(o.type===`attachment_pending`||ls(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
 }return a}
 }
-,g8=[200,1500]
-,_8=3e4
-,ex=class{constructor(e){this.mine=new e6([{view:`mine`}]),this.assigned=P(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!s_(e)))),this.unread=P(()=>this.assigned.value.filter(e=>l_(e,this.desk.agent))),this.liveRows=D([]),this.viewRows=D([]),this.listed=P(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
+,ex=[200,1500]
+,tx=3e4
+,nx=class{constructor(e){this.mine=new n6([{view:`mine`}]),this.assigned=P(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!s_(e)))),this.unread=P(()=>this.assigned.value.filter(e=>l_(e,this.desk.agent))),this.liveRows=D([]),this.viewRows=D([]),this.listed=P(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
 ;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.readRest=async()=>{},this.revision=D(0),this.refreshes=[],this.chosenRow=0,this.desk=e
 }
-start(){let e=f3(()=>void this.mine.load(),_8)
+start(){let e=m3(()=>void this.mine.load(),tx)
 ,t=this.desk.chosen.subscribe(e=>{let t=this.listed.peek().findIndex(({session:t})=>t===e)
 ;this.chosenRow=Math.max(0,t)
 })
@@ -1269,7 +1272,7 @@ for(let e
  of this.refreshes)clearTimeout(e);
 this.mine.cancel()
 }}
-refresh(e=g8){if(this.desk.only)return;for(let e
+refresh(e=ex){if(this.desk.only)return;for(let e
  of this.refreshes)clearTimeout(e);
 let t=()=>{this.revision.value+=1,this.mine.load()
 }
@@ -1281,37 +1284,37 @@ near(e,t=!1){let n=this.listed.value.map(({session:e})=>e)
 ,i=r<0?this.chosenRow+Math.min(0,e):r+e
 ;return t?n[e-1]:n[(i+n.length)%n.length]}
 }
-,tx=2e3
-,nx=class{constructor(){this.all=D([]),this.told=new Set
+,rx=2e3
+,ix=class{constructor(){this.all=D([]),this.told=new Set
 }
 add(e){this.told.add(e.reservation);
 let t=this.all.value.find(({reservation:t})=>t===e.reservation)
 ,n=[...this.without(e.reservation),{...e,heard:t?.heard??sr.now()}]
-;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-sr.now()+tx)
+;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-sr.now()+rx)
 }
 end(e){this.all.value.some(t=>t.reservation===e)&&(this.all.value=this.without(e))
 }
 proveAgain(){this.told=new Set,setTimeout(()=>{this.all.value=this.all.value.filter(({reservation:e})=>this.told.has(e))
-},tx)
+},rx)
 }
 without(e){return this.all.value.filter(t=>t.reservation!==e)}
 }
-,rx=300
-,ix=500
-,ax=20
-,ox=6e4
-,sx=6e5
-;async function cx(e){let t={session:e.session}
+,ax=300
+,ox=500
+,sx=20
+,cx=6e4
+,lx=6e5
+;async function ux(e){let t={session:e.session}
 ;try{for(let n=0
 ,r=0
-;n<ax;n+=1){let{events:n,more:i,next:a}=await N(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:ix,wait:0}})
+;n<sx;n+=1){let{events:n,more:i,next:a}=await N(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:ox,wait:0}})
 ;if(e instanceof nt&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
 }return!1}catch(e){return _(e)}}
-var lx=class{constructor(e){this.allAt=Date.now(),this.desk=e
+var dx=class{constructor(e){this.allAt=Date.now(),this.desk=e
 }
 start(){let e=this.watchChosenRow()
-,t=f3(()=>{this.allFinished(),ue()
-},sx)
+,t=m3(()=>{this.allFinished(),ue()
+},lx)
 ;return()=>{e(),t()
 }}
 watchChosenRow(){let{desk:e}=this
@@ -1321,27 +1324,27 @@ watchChosenRow(){let{desk:e}=this
  of[0,li])setTimeout(()=>void ce(r.session),e)
 })}
 async now(e){let t=this.desk.conversations.peek().get(e)
-;t&&t.source.peek()!==`record`&&!au(t.facts.peek())&&await cx(t.model)&&ge(e)
+;t&&t.source.peek()!==`record`&&!au(t.facts.peek())&&await ux(t.model)&&ge(e)
 }
 soon(e){setTimeout(()=>void this.now(e),li)
 }
-allFinished(){if(Date.now()-this.allAt<ox)return;this.allAt=Date.now();
+allFinished(){if(Date.now()-this.allAt<cx)return;this.allAt=Date.now();
 for(let e
  of this.desk.order.peek().finished)this.now(e);
 let e=this.desk.current.peek()
 ;e?.source.peek()===`record`?this.desk.visits.load():e&&!e.isHeld&&e.facts.peek().isClosed&&this.now(e.session)
 }
 }
-,ux=6048e5
-,dx=3e4
-,fx=3e3
-,px=class{constructor(e){this.reading=D(null),this.released=new Set,this.idle=new Set,this.desk=e
+,fx=6048e5
+,px=3e4
+,mx=3e3
+,hx=class{constructor(e){this.reading=D(null),this.released=new Set,this.idle=new Set,this.desk=e
 }
 start(){let{desk:e}=this
 ;for(let t
  of e.store.keys(`session.`)){let[,n,r,i]=t.split(`.`)
 ;n&&(r===`out`||i===`uploads`)&&e.open(n,`visit`)
-}let t=setInterval(()=>this.releaseIdle(),fx)
+}let t=setInterval(()=>this.releaseIdle(),mx)
 ,n=e.chosen.subscribe(()=>this.load())
 ;return()=>{clearInterval(t),n(),this.reading.peek()?.cancel()
 }}
@@ -1373,31 +1376,31 @@ for(let[e,r]
 of n)t.set(e,r)
 }
 }
-,mx=10
-,hx=3e3
-,gx=class{constructor(e,t=null){this.conversations=D(new Map),this.own=D(null),this.wanted=D(null),this.board=D(null),this.trouble=D(``),this.chosen=P(()=>this.only??b.value.open?.toLowerCase()??null),this.current=P(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=P(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new nx,this.offers=this.offered.all,this.lists=new ex(this),this.bulk=new a8(()=>this.lists.listed.peek()),this.visits=new px(this),this.newMessage=D(null),this.pulling=D(new Set),this.since=Date.now(),this.rechecks=new lx(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new ur(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new ur(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ta(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=function(e){let t
+,gx=10
+,_x=3e3
+,e5=class{constructor(e,t=null){this.conversations=D(new Map),this.own=D(null),this.wanted=D(null),this.board=D(null),this.trouble=D(``),this.chosen=P(()=>this.only??b.value.open?.toLowerCase()??null),this.current=P(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=P(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new ix,this.offers=this.offered.all,this.lists=new nx(this),this.bulk=new s8(()=>this.lists.listed.peek()),this.visits=new hx(this),this.newMessage=D(null),this.pulling=D(new Set),this.since=Date.now(),this.rechecks=new dx(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new ur(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new ur(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ta(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=function(e){let t
 ;return P(()=>{let n=e()
-;return t=t&&t6.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}(()=>function(e){let t=t=>e.filter(({facts:e})=>n6(e)===t).sort((e,n)=>r6[t](e.facts,n.facts)).map(({session:e})=>e)
+;return t=t&&r6.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}(()=>function(e){let t=t=>e.filter(({facts:e})=>i6(e)===t).sort((e,n)=>a6[t](e.facts,n.facts)).map(({session:e})=>e)
 ;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
 for(let e
  of this.tab.get(`finished`)??[])this.open(e,`own`);
 this.ends.push(S(()=>this.keepFinished(this.order.value.finished)),function(e){return S(()=>{let{value:t}=e.current
 ;if(!t||!ed.value||e.socket.state.value!==`connected`)return;t.model.events.value;
 let n=setTimeout(async()=>{t.look(),await t.markSeen().catch(()=>!1)&&e.lists.refresh()
-},rx)
+},ax)
 ;return()=>clearTimeout(n)})}(this),ae(e=>this.closeErased(e)),ed.subscribe(e=>void(e&&this.rechecks.allFinished())),S(()=>{ed.value&&w(()=>this.current.value?.unread.value&&this.current.value.open())
 }))
 }
-start(){this.ends.push(this.visits.start(),this.rechecks.start(),(e=>mb.subscribe(()=>hb(e)))(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&po()))),function(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
+start(){this.ends.push(this.visits.start(),this.rechecks.start(),(e=>gb.subscribe(()=>_b(e)))(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&po()))),function(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
 ,r=Date.now()
 ;for(let e
  of t())n[e]=r;
 for(let t
  of e.keys(`session.`)){let i=t.split(`.`)[1]??``
-;n[i]??=r,r-n[i]>ux&&e.remove(t)
+;n[i]??=r,r-n[i]>fx&&e.remove(t)
 }let i=new Set(e.keys(`session.`).map(e=>e.split(`.`)[1]))
 ;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),ar()
-},dx)
+},px)
 }(this.store,()=>this.conversations.value.keys())
 }
 stop(){for(let e
@@ -1405,7 +1408,7 @@ stop(){for(let e
 this.socket.stop()
 }
 time(){return sr.now()}
-get isSettled(){return Date.now()-this.since>hx}
+get isSettled(){return Date.now()-this.since>_x}
 get isServing(){let{value:e}=this.own
 ;return e?.state!==`not_ready`||e.busy>0||this.wanted.value===`ready`}
 get wantsToWrite(){return this.chosenFrom!==!1&&(this.chosenFrom===nd||document.activeElement===document.body)}
@@ -1425,7 +1428,7 @@ let n=this.chosen.peek()
 }}
 showAssigned(e,t=this.chosen.peek()){this.open(e,`own`),t===this.chosen.peek()&&this.choose(e),this.lists.refresh()
 }
-chooseLiveChat(e=t6.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!gp()&&this.choose(e,!1)
+chooseLiveChat(e=r6.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!gp()&&this.choose(e,!1)
 }
 accept({reservation:e,session:t}){this.offered.end(e);
 let{model:n}=this.open(t,`assigned`)
@@ -1451,16 +1454,16 @@ closeIfParked({session:e,facts:t,unsent:n,model:r}){let{phase:i,parked:a}=t.peek
 }
 open(e,t){let n=this.conversations.value.get(e)
 ;if(n&&(t===`assigned`||t===`own`)&&n.source.peek()===`visit`&&(n.source.value=t),n&&(t===`record`||n.source.peek()!==`record`))return n;this.visits.released.delete(e);
-let r=new h8(e,this,t)
+let r=new _8(e,this,t)
 ;return this.conversations.value=new Map(this.conversations.value).set(e,r),t===`assigned`&&this.watchRefusal(r),r}
 watchRefusal({session:e,model:t}){let n=S(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
 ;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=z(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
 })
 })
 }
-onConnect(){this.since=Date.now(),this.offered.proveAgain(),e8(this);
+onConnect(){this.since=Date.now(),this.offered.proveAgain(),n8(this);
 let e=new Set(this.conversations.value.keys())
-;setTimeout(()=>this.settle(e),hx)
+;setTimeout(()=>this.settle(e),_x)
 }
 settle(e){if(this.socket.state.value===`connected`){for(let{session:t,model:n}
 of this.held.value)e.has(t)&&n.thread.seq===0&&n.thread.outbox.length===0&&this.close(t);
@@ -1476,14 +1479,14 @@ else if(e.board){let t=this.board
 }else if(e.event&&e.session){if(this.visits.released.has(e.session)&&e.event.seq>1)return;let t=this.open(e.session,`assigned`)
 ;this.chooseLiveChat(e.session),t.model.receive(e)
 }}
-keepFinished(e){this.tab.set(`finished`,e.slice(0,mx));
+keepFinished(e){this.tab.set(`finished`,e.slice(0,gx));
 for(let t
- of e.slice(mx))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
+ of e.slice(gx))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
 }
 }
-;function _x(){let e=di.value?.agent
-,{value:t}=a3
-,n=B(()=>di.value?new gx(di.value,t):null,[e,t])
+;function t5(){let e=di.value?.agent
+,{value:t}=s3
+,n=B(()=>di.value?new e5(di.value,t):null,[e,t])
 ;return R(()=>{if(!n)return;n.start(),!t&&W.get(`push`)&&M(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
 ;return{resumePush:e}},__vite__mapDeps([47,43,1,2]),import.meta.url).then(({resumePush:e})=>e());
 let e=t?void 0:function(e){let t=new md(e.agent)
@@ -1543,8 +1546,8 @@ of r){let r=n.get(e)
 r.abort(),t.stop()
 }}(n)
 ;return()=>{e?.(),n.stop()
-}},[n]),n?t?G(o3,{desk:n,session:t},t):G(e5,{desk:n},e):G(ul,{})}
-function e5({desk:e}){let t=a(null)
+}},[n]),n?t?G(c3,{desk:n,session:t},t):G(n5,{desk:n},e):G(ul,{})}
+function n5({desk:e}){let t=a(null)
 ,n=a(!1)
 ,r=a(null)
 ,i=a(!1)
@@ -1553,33 +1556,33 @@ function e5({desk:e}){let t=a(null)
 ,c=$.value===`contacts`
 ,l=ha(()=>$.value===`all`&&!!b.value.item).value
 ,u=!s&&!l&&!c
-,d=B(()=>({showCommands:()=>t.value=t.value?null:s4(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
+,d=B(()=>({showCommands:()=>t.value=t.value?null:c4(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
 ,f=ha(()=>oi.value&&!!e.board.value?.waiting.length).value
-;pt(()=>{pb.value=t.value!==null
-}),R(()=>{f&&t.peek()&&(t.value=s4(e,d))
+;pt(()=>{hb.value=t.value!==null
+}),R(()=>{f&&t.peek()&&(t.value=c4(e,d))
 },[f]),R(()=>{let t=t=>{let n=t.target
 ,r=n.matches(`input, textarea, select, [contenteditable]`)
 ,a=t.defaultPrevented||t.isComposing?null:gl(t)
 ;if(!a||a.name===`keys`&&r)return;let o=document.querySelector(`dialog[open], :popover-open`)!==null
 ,s=a.name===`finish`&&n.closest(`form.conclude`)
-;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),l4(a,e,d)&&t.preventDefault())
+;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),u4(a,e,d)&&t.preventDefault())
 }
 ;return window.addEventListener(`keydown`,t),()=>window.removeEventListener(`keydown`,t)},[e]);
 let p=F(null)
 ;return pi(()=>{i.value=!1,!s&&document.activeElement===document.body&&p.current?.focus(),p.current=document.querySelector(`.line[data-session="${CSS.escape(s??``)}"]`),p.current?.scrollIntoView({block:`nearest`})
 },[s]),R(()=>{eo.peek()&&s&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(s))
-},[eo.value]),G(C,{page:c?`contacts`:`inbox`,socket:e.socket,status:G(cb,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[G(`main`,{class:u?`shows-list`:``,children:[G(rb,{desk:e,onCommands:d.showCommands}),l?G(cp,{}):c?G(dp,{opened:r}):o?G(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[G(d2,{desk:e,one:o,onPerson:()=>d.showPerson()}),G(r3,{desk:e,one:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?G(ub,{desk:e,session:s}):G(lb,{desk:e}),G(d4,{desk:e})]}),t.value&&G(_f,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
+},[eo.value]),G(C,{page:c?`contacts`:`inbox`,socket:e.socket,status:G(ub,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[G(`main`,{class:u?`shows-list`:``,children:[G(ab,{desk:e,onCommands:d.showCommands}),l?G(cp,{}):c?G(dp,{opened:r}):o?G(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[G(f2,{desk:e,one:o,onPerson:()=>d.showPerson()}),G(a3,{desk:e,one:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?G(fb,{desk:e,session:s}):G(db,{desk:e}),G(f4,{desk:e})]}),t.value&&G(_f,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
 },onClose:()=>t.value=null}),r.value&&G(il,{summary:r.value,conversation:o&&e.isActive(o.session)?{session:o.session,name:o.name}:void 0,actions:G(ao,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
 }}),onOpen:({session:t})=>{r.value=null,e.choose(t)
 },onClose:()=>r.value=null}),e.newMessage.value&&G(mf,{desk:e,recipient:e.newMessage.value}),n.value&&G(gf,{onClose:()=>n.value=!1})]})}
-var t5=520
-;function n5({height:e,scale:t}){let n=gp()&&e*t<t5
+var r5=520
+;function i5({height:e,scale:t}){let n=gp()&&e*t<r5
 ;document.body.classList.toggle(`short`,n),document.body.style.setProperty(`--visible-height`,n?`${e*t}px`:null),n&&t===1&&scrollTo(0,0)
 }
-function r5(){let e=window.visualViewport
-;if(e){n5(e);
+function a5(){let e=window.visualViewport
+;if(e){i5(e);
 for(let t
- of[`resize`,`scroll`])e.addEventListener(t,()=>n5(e))
+ of[`resize`,`scroll`])e.addEventListener(t,()=>i5(e))
 }navigator.serviceWorker?.addEventListener(`message`,({data:e})=>y({..._p(`mine`),open:e.open},{step:!0}))
 }
-export{ig as A,gp as B,c_ as C,fg as D,pg as E,_m as F,r as G,$ as H,gm as I,Y as J,ll as K,mm as L,_h as M,fh as N,gg as O,ih as P,um as R,g_ as S,e_ as T,Q as U,_p as V,ru as W,K as X,hl as Y,u0 as _,s3 as a,h_ as b,i2 as c,py as d,ly as f,l0 as g,c0 as h,r8 as i,tg as j,dg as k,hy as l,m0 as m,_x as n,f3 as o,g0 as p,pl as q,t8 as r,m4 as s,r5 as t,fy as u,l1 as v,hg as w,p_ as x,m_ as y,sm as z};
+export{ig as A,gp as B,c_ as C,fg as D,pg as E,_m as F,r as G,$ as H,gm as I,Y as J,ll as K,mm as L,_h as M,fh as N,gg as O,ih as P,um as R,g_ as S,e_ as T,Q as U,_p as V,ru as W,K as X,hl as Y,u0 as _,l3 as a,h_ as b,a2 as c,my as d,uy as f,l0 as g,c0 as h,a8 as i,tg as j,dg as k,gy as l,h0 as m,t5 as n,m3 as o,_0 as p,pl as q,r8 as r,g4 as s,a5 as t,py as u,l1 as v,hg as w,p_ as x,m_ as y,sm as z};
