@@ -80,6 +80,7 @@ impl OwnerSearch {
         }
         let mut stale = 0_u32;
         let mut gone = 0_u32;
+        let mut may_be_stored = false;
         loop {
             let owner = self.owners.owner(shard);
             let asked = match &owner {
@@ -99,6 +100,10 @@ impl OwnerSearch {
                     }
                     self.pause(shard, &owner, 0).await;
                 }
+                // `Busy` promises that nothing was stored, but this owner has not looked at the journal.
+                Either::Left((Err(CallFailure::Rejected(RequestError::Busy { .. })), _)) if may_be_stored => {
+                    return Err(RequestError::Unknown);
+                }
                 Either::Left((Err(CallFailure::Rejected(error)), _)) => return Err(error),
                 Either::Left((Err(CallFailure::NotOwner), _)) => {
                     self.pause(shard, &owner, gone).await;
@@ -106,6 +111,7 @@ impl OwnerSearch {
                 }
                 Either::Right(_) => {}
             }
+            may_be_stored |= !matches!(owner, Owner::Nobody);
         }
     }
 

@@ -4,7 +4,9 @@
 use std::time::Duration;
 
 use futures_util::FutureExt;
-use futures_util::future::{Either, select};
+use futures_util::future::{Either, join, select, select_all};
+use holdfast_base::limits;
+use holdfast_shard_api::RequestError;
 
 use super::super::harness::{accepted, customer, session};
 use super::{fleet, node, play};
@@ -48,5 +50,21 @@ fn the_first_write_is_sent_with_the_claim_and_acknowledged_after_it() {
         };
         assert!(accepted(&repeat).1, "it is a duplicate");
         assert!(!accepted(&new).1, "it was new");
+    });
+}
+
+#[test]
+fn a_busy_next_owner_cannot_promise_that_nothing_was_stored() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let (entry, by) = (node(&members[0], &store), customer());
+        let id = (0..64).map(session).find(|id| fleet.has("b", *id)).expect("b owns some of them");
+        accepted(&entry.create(id).await);
+        members[0].store_link().hold_openings(true);
+        members[1].kill();
+        let ids: Vec<_> = (0..=limits::SESSION_HELD).map(|number| number.to_string()).collect();
+        let sends = ids.iter().map(|number| entry.say(&by, id, (number, None, "hello")).boxed_local());
+        let ((first, ..), ()) = join(select_all(sends), async { fleet.evict("b") }).await;
+        assert_eq!(first, Err(RequestError::Unknown));
     });
 }
