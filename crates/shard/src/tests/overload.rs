@@ -12,6 +12,7 @@ use holdfast_store::rows::embedded::{Options, open_at};
 
 use super::harness::{Clock, Node, SHARDS, accepted, center, customer, live, session};
 use super::inbound::{CHANNELS, text};
+use crate::services::overload::Demand;
 use crate::start;
 
 #[test]
@@ -38,7 +39,9 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         node.router.receive("wa", event(running, "1")).await.unwrap();
 
         let mut backlog = VecDeque::new();
-        for _ in 0..12 {
+        // The real wait for a CPU adds to the baseline, so the number of rounds varies.
+        while overload.admit(Demand::New).is_ok() {
+            assert!(backlog.len() < 100_000, "the node must notice the queue");
             backlog.extend((0..200).map(|_| overload.begin()));
             clock.advance(100);
             backlog.drain(..5);
