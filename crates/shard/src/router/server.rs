@@ -134,7 +134,10 @@ impl PeerServer {
             // Any node can serve the requests in the first four arms, so those arms do not wait for a
             // worker.
             Request::StoreAnswers => return self.store().await,
-            Request::Health => return Answer(Ok(Response::Health(self.services.health_report()))),
+            Request::Health => {
+                let report = self.services.health.lock().report_to_peers(self.services.uptime());
+                return Answer(Ok(Response::Health(report)));
+            }
             Request::PurgeSearch => return self.purge_search().await,
             closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
                 let search = self.search.clone();

@@ -123,7 +123,16 @@ impl Health {
         }
     }
 
-    /// What this node tells its peers.
+    /// What this node tells its peers. The slower the store, the fewer probes complete, so by the median alone
+    /// the slowest node would seem healthy the longest.
+    #[must_use]
+    pub fn report_to_peers(&self, now: Duration) -> HealthReport {
+        let own = self.report(now);
+        let last = self.probes.back().map_or(0, |probe| probe.store.as_millis());
+        HealthReport { store_ms: own.store_ms.max(u32::try_from(last).unwrap_or(u32::MAX)), ..own }
+    }
+
+    /// This node's recent delays and incidents.
     #[must_use]
     pub fn report(&self, now: Duration) -> HealthReport {
         HealthReport {
