@@ -19,7 +19,7 @@ struct Team {
     ben: Agent,
 }
 
-fn account(name: &str, unit: &str, role: &str) -> String {
+pub(super) fn account(name: &str, unit: &str, role: &str) -> String {
     let demo = center();
     let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");
     format!("[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{hash}\n")

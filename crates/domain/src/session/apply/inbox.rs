@@ -65,6 +65,9 @@ impl Session {
             self.inbox.with_bot = None;
             self.inbox.deferred_rules.clear();
         }
+        if self.is_bulk_reply_in_queue(event) {
+            self.note_reply(self.agent_behind(&event.by), event.seq);
+        }
         let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };
         if let EventKind::Transferred(Target::Step { returns, .. }) = &event.what {
@@ -153,11 +156,23 @@ impl Session {
             (inbox.assignee, inbox.assigned) = (author.clone(), mark);
         }
         inbox.unread.take_if(|_| inbox.assignee == author);
+        self.note_reply(author.clone(), event.seq);
+        self.count_agent(author);
+    }
+
+    fn is_bulk_reply_in_queue(&self, event: &Event) -> bool {
+        matches!(event.by, Actor::Staff(_))
+            && self.inbox.current.is_none()
+            && self.queue().is_some()
+            && self.is_persons_reply(event)
+    }
+
+    /// Remembers what `unless_answered` compares.
+    fn note_reply(&mut self, author: Option<AgentId>, seq: Seq) {
         if self.inbox.replier != author {
             self.inbox.other_reply = self.inbox.reply;
         }
-        (self.inbox.replier, self.inbox.reply) = (author.clone(), Some(event.seq));
-        self.count_agent(author);
+        (self.inbox.replier, self.inbox.reply) = (author, Some(seq));
     }
 
     fn apply_inbox_changed(&mut self, changed: &InboxChanged, mark: Mark) {
