@@ -5,10 +5,12 @@ use serde_json::{Value, json};
 
 use super::follow_ups::{listed, reply};
 use super::support::Harness;
-use crate::support::Agent;
+use super::team_inbox::account;
+use super::whole_email::post_form;
 use crate::support::http::{Answer, http_request};
 use crate::support::node::center;
 use crate::support::wait::until;
+use crate::support::{Agent, Customer};
 
 async fn act(agent: &Agent, session: &str, act: &str, body: Value) -> Value {
     agent.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good()
@@ -168,14 +170,40 @@ async fn tagging_a_contact_ranks_their_open_conversation() {
     harness.event(&session, |event| event["why"] == "entered").await;
     let link = harness.event(&session, |event| event["type"] == "identified").await;
     let contact = format!("/v1/contacts/{}", link["contact_id"].as_str().expect("an id"));
-    for (change, is_ranked) in [("add_tags", true), ("remove_tags", false)] {
-        let version = harness.staff("GET", &contact).send().await.tag;
-        let edit = json!({"id": change, change: ["vip"]});
-        harness.staff("PATCH", &contact).header("if-match", &version).json(&edit).send().await.good();
-        until(change, || async {
+    let other = json!({"identifiers": [{"kind": "email", "value": "cleo@example.org"}]});
+    let other = harness.staff("POST", "/v1/contacts").json(&other).send().await.good()["contact_id"].clone();
+    let tagged = format!("/v1/contacts/{}", other.as_str().expect("an id"));
+    for (method, path, change, is_ranked) in [
+        ("PATCH", contact.clone(), json!({"add_tags": ["vip"]}), true),
+        ("PATCH", contact.clone(), json!({"remove_tags": ["vip"]}), false),
+        ("PATCH", tagged, json!({"add_tags": ["vip"]}), false),
+        ("POST", format!("{contact}/merge"), json!({"from": other}), true),
+        ("POST", format!("{contact}/split"), json!({"member": other}), false),
+    ] {
+        let mut request = harness.staff(method, &path);
+        if method == "PATCH" {
+            request = request.header("if-match", &harness.staff("GET", &path).send().await.tag);
+        }
+        request.json(&change).send().await.good();
+        until("the new priority", || async {
             let entry = harness.staff("GET", &format!("/v1/inbox/{session}")).send().await.good();
             (entry["priority"].is_null() != is_ranked).then_some(())
         })
         .await;
     }
+}
+
+#[tokio::test]
+async fn two_agents_bulk_replies_reach_a_queued_chat_once() {
+    let web = "[queue.web]\nunit = 'demo'\n[service.web]\nunit = 'demo'\nqueue = 'web'\ninbox = true\n";
+    let tables = format!("{web}{}", account("tom", "demo", "supervisor"));
+    let harness = Harness::builder(&[Kind::WhatsApp]).tables(&tables).start().await;
+    let (sue, tom) = (Agent::sign_in(&harness.node, "sue").await, Agent::sign_in(&harness.node, "tom").await);
+    let customer = Customer::create(&harness.node, "web").await;
+    let queued = harness.event(&customer.session, |event| event["type"] == "queued").await;
+    let path = format!("/v1/sessions/{}/messages", customer.session);
+    let reply =
+        json!({"text": "We are on it.", "bulk": true, "unless_answered": true, "after": queued["seq"]});
+    post_form(&sue, (&path, "first"), ("message", &reply), &[]).await.good();
+    assert_eq!(post_form(&tom, (&path, "second"), ("message", &reply), &[]).await.code(), "already_answered");
 }

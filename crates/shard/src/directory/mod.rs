@@ -11,6 +11,7 @@
 //! | `late_values`, `corrections` | What a conversation learned after it was linked, and the move that this can cause |
 //! | `departures` | Moves a conversation to another contact, or withdraws its values |
 //! | `tags` | Tags and edits, with their sources |
+//! | `ranking` | Sends changed tags to the contact's open conversations |
 //! | `changes` | Edits, notes, merges, splits and items |
 //! | `import` | Contacts and links from another store |
 //! | `erasure` | Unlinks erased conversations, and erases contacts |
@@ -30,6 +31,7 @@ mod late_values;
 mod links;
 mod locks;
 mod prefixes;
+mod ranking;
 mod selection;
 mod spreadsheet;
 mod survivors;
@@ -71,6 +73,16 @@ enum Failure {
     /// A row was written in a later epoch, or too often in this one.
     #[error("a contact row has a stamp that this directory cannot exceed")]
     Superseded,
+    #[error("a conversation did not receive its contact's tags: {0}")]
+    Unreached(RequestError),
+}
+
+impl Failure {
+    /// The error for a caller that must retry.
+    fn unknown(&self) -> RequestError {
+        tracing::debug!(error = %self, "a request to the contact directory failed");
+        RequestError::Unknown
+    }
 }
 
 type Attempt<T> = Result<T, Failure>;
@@ -159,14 +171,12 @@ impl Directory {
         let outcome = match self.perform(request).await {
             Ok(outcome) => outcome,
             Err(Failure::Rejected(error)) => Outcome::Rejected(error),
-            Err(error @ (Failure::Read(_) | Failure::Superseded)) => {
-                tracing::debug!(error = %error, "a request to the contact directory failed");
-                return Err(RequestError::Unknown);
-            }
+            Err(failure) => return Err(failure.unknown()),
         };
         if self.fence_checks.now() != Some(FenceState::Clean) {
             self.fence_checks.answered(self.fence_checks.request()).await;
         }
+        self.retag_after(request, &outcome).await.map_err(|failure| failure.unknown())?;
         if matches!(outcome, Outcome::Identified(_)) {
             let took =
                 std::time::Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));

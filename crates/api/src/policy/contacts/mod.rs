@@ -25,7 +25,7 @@ use holdfast_search::Request;
 use holdfast_search::indexer::{Kind, Search};
 use holdfast_shard_api::background::supplied::supplied_by;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
-use holdfast_store::contacts::{HistoryCursor, HistoryEntry, HistoryPage, HistoryQuery};
+use holdfast_store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 
 use self::errors::{problem, unavailable};
 use self::find::find_contacts;
@@ -36,9 +36,6 @@ use super::search::contact_entries;
 use super::through::{held_summary, through_session};
 use super::{ApiState, Caller, Permission, ScopedSearch};
 use crate::http::Params;
-
-/// A contact's newest conversations, of which the open ones learn a change of its tags.
-const RETAGGED_MAX: usize = 20;
 
 /// An agent, supervisor or integration.
 pub struct ContactUser {
@@ -249,35 +246,6 @@ impl ContactUser {
     /// Sends a change to the directory, which limits typed identifiers to the caller's units.
     pub async fn change(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
         self.staff.change_contact(id, change).await
-    }
-
-    /// Sends the contact's tags to its open conversations in all units, which rank by them. If this fails, the
-    /// client's retry completes it.
-    pub async fn retag_conversations(&self, id: ContactId) -> Result<(), Problem> {
-        if self.center.level < 7 {
-            return Ok(());
-        }
-        let Some(contact) = find_contact(&*self.router, id).await? else { return Ok(()) };
-        let reader = self.router.contacts();
-        let units = self.center.units.keys().cloned().collect();
-        let query = HistoryQuery { units, limit: RETAGGED_MAX, cursor: None, items: false };
-        let page = reader.history(&contact, &query).await.map_err(unavailable)?;
-        for entry in page.entries {
-            let HistoryEntry::Conversation { head, .. } = entry else { continue };
-            if head.state == RecordState::Closed {
-                continue;
-            }
-            let Some((_, visit)) = reader.visit(&contact, head.id).await.map_err(unavailable)? else {
-                continue;
-            };
-            let act = Act::Identified(Identified::retagged(head.id, contact.tags_for(&visit)).into());
-            let request = ActRequest { by: Actor::System, id: self.state.random_id(), after: None, act };
-            match self.state.router.ask(Principal::of(Actor::System), head.id, request).await {
-                Ok(_) | Err(RequestError::Rejected(_)) => {}
-                Err(error) => return Err(error.into()),
-            }
-        }
-        Ok(())
     }
 
     /// What the caller may see of contacts that they have not opened.

@@ -8,12 +8,15 @@ use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-async fn signed_in_customer(node: &Node, subject: &str, attributes: Value) -> Customer {
+fn identity(subject: &str) -> String {
     let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     let claims = json!({"sub": subject, "exp": 9_999_999_999_u64});
-    let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
-    Customer::create_with(node, &json!({"service": "portal", "identity": identity, "contact": attributes}))
-        .await
+    jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token")
+}
+
+async fn signed_in_customer(node: &Node, subject: &str, attributes: Value) -> Customer {
+    let body = json!({"service": "portal", "identity": identity(subject), "contact": attributes});
+    Customer::create_with(node, &body).await
 }
 
 async fn greeting(customer: &Customer) -> String {
@@ -93,6 +96,29 @@ async fn a_flow_knows_a_verified_customer_and_reveals_nothing_for_a_typed_identi
     assert!(!seen.contains(&contact) && !seen.contains("identified"), "{seen}");
     let head = get(&staff, &format!("/v1/sessions/{}", stranger.session)).await["head"].clone();
     assert_eq!(head["contact_verified"], false);
+}
+
+#[tokio::test]
+async fn a_flows_tag_reaches_the_contacts_other_open_conversation() {
+    let service = format!(
+        "[service.account]\nunit = 'demo'\nqueue = 'support'\nidentity_realm = 'portal'\n\
+         identity_key = '{IDENTITY_KEY}'\n"
+    );
+    let node = Plan::new().center(&(super::center() + &service)).start().await;
+    let staff = Agent::with_token(&node, KEY);
+    let first =
+        Customer::create_with(&node, &json!({"service": "account", "identity": identity("cleo")})).await;
+    contact_of(&staff, &first.session).await;
+    signed_in_customer(&node, "cleo", json!({})).await;
+    until("the tag", || async {
+        let events = get(&staff, &format!("/v1/sessions/{}/events", first.session)).await["events"].clone();
+        events
+            .as_array()?
+            .iter()
+            .any(|it| it["type"] == "identified" && it["tags"] == json!(["vip"]))
+            .then_some(())
+    })
+    .await;
 }
 
 #[tokio::test]

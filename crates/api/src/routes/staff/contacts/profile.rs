@@ -94,9 +94,6 @@ async fn edit_contact(
         let change = Change::Edit { contact: target.id, version, edit: edit.clone() };
         let written = user.change(id.clone(), change).await?;
         user.staff.redirect_after_edit(&id, &target.contact, &edit).await?;
-        if !edit.add_tags.is_empty() || !edit.remove_tags.is_empty() {
-            user.retag_conversations(written.contact).await?;
-        }
         Ok::<_, Problem>(written)
     };
     Ok(Json(user.audited("contact_edit", contact, outcome.await)?.into()))
