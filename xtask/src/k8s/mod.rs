@@ -56,7 +56,7 @@ enum What {
     Down,
     /// Show the status of each node
     Status,
-    /// Build a shell-less, non-root image and print its path
+    /// Build a non-root image and print its path
     #[command(subcommand)]
     Image(image::Image),
     /// Import an image into every node

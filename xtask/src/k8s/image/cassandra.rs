@@ -1,5 +1,8 @@
 //! An Apache Cassandra image for tests. It contains the jars from Maven, a minimal Java runtime, and the
 //! runtime's shared libraries. Authentication is disabled, so the image must not be used in production.
+//!
+//! The chart's trial can use it in place of `docker.io/library/cassandra`: the entrypoint reads
+//! `MAX_HEAP_SIZE` and `JVM_EXTRA_OPTS`, which must name a configuration file, and runs as any user.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -21,10 +24,16 @@ const HEAP: &str = "384m";
 /// The Java modules that Cassandra and its libraries use.
 const MODULES: &str = "java.se,jdk.attach,jdk.crypto.ec,jdk.management,jdk.management.agent,jdk.naming.dns,\
                        jdk.naming.rmi,jdk.unsupported,jdk.zipfs";
+/// The entrypoint's script. The shell splits `JVM_EXTRA_OPTS` into words.
+const START: &str = "exec /java/bin/java @/cassandra/jvm.args -Xms$MAX_HEAP_SIZE -Xmx$MAX_HEAP_SIZE \
+                     -Dcassandra-foreground=yes -Dcassandra.storagedir=/var/lib/cassandra \
+                     -Dcassandra.jmx.local.port=7199 $JVM_EXTRA_OPTS \
+                     org.apache.cassandra.service.CassandraDaemon";
 
 /// Builds the image unless its archive exists, and returns the archive's path.
 pub fn make() -> anyhow::Result<PathBuf> {
-    let out = place("cassandra")?;
+    // Raise the number when the image changes, so that no older archive is reused.
+    let out = place("cassandra-2")?;
     if out.is_file() {
         return Ok(out);
     }
@@ -43,16 +52,27 @@ pub fn make() -> anyhow::Result<PathBuf> {
         let files = cassandra::packed(Path::new(HOME), &jars, HEAP, which);
         entries.extend(files.map(|(path, text)| Entry::text(&format!("cassandra/{path}"), text)));
     }
+    entries.push(Entry::text("cassandra/jvm.args", jvm_options(&jars)));
+    entries.push(Entry::program("bin/sh", Path::new("/bin/sh")));
+    entries.extend(linked::entries(&linked::libraries(&["/bin/sh".into()])?));
     entries.extend(["cassandra/data", "cassandra/tmp"].map(Entry::data));
     let config = json!({
         "User": archive::USER.to_string(),
-        "Entrypoint": ["/java/bin/java"],
-        "Cmd": [format!("@{HOME}/of-1/cassandra-0.args")],
+        "Entrypoint": ["/bin/sh", "-c", START],
+        "Env": [format!("MAX_HEAP_SIZE={HEAP}")],
     });
     let digest = Archive { name: NAME.to_owned(), entries, config }.write(&out)?;
     std::fs::remove_dir_all(runtime)?;
     eprintln!("    {NAME} is {digest}, {} MB", std::fs::metadata(&out)?.len() / 1_000_000);
     Ok(out)
+}
+
+/// A test server's JVM options without its paths, heap size and shortcuts, which the official image lacks too.
+fn jvm_options(jars: &[PathBuf]) -> String {
+    let [_, (_, all), _] = cassandra::packed(Path::new(HOME), jars, HEAP, (1, 1));
+    let omitted = ["-Dcassandra", "-Xm", "-Djava.io.tmpdir", "-Djna.tmpdir", "org.apache."];
+    let kept = all.lines().filter(|line| !omitted.iter().any(|start| line.starts_with(*start)));
+    kept.collect::<Vec<_>>().join("\n")
 }
 
 /// Builds a Java runtime with only [`MODULES`].

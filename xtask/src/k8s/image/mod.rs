@@ -1,5 +1,5 @@
-//! Builds container images without Docker, for the test cluster and for releases. The images contain no
-//! shell, and their programs do not run as root.
+//! Builds container images without Docker, for the test cluster and for releases. Only Cassandra's image
+//! contains a shell, and no program runs as root.
 
 pub mod archive;
 mod cassandra;

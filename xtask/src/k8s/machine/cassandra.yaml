@@ -32,7 +32,7 @@ spec:
           image: localhost/cassandra:5.0
           imagePullPolicy: Never
           # Each pod has a file of its own in the image, with its share of the ring.
-          args: ["@/cassandra/of-%NODES%/$(NAME).args"]
+          command: [/java/bin/java, "@/cassandra/of-%NODES%/$(NAME).args"]
           env: [{name: NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           ports: [{name: cql, containerPort: 9042}]
           # Without a request, the other pods on a busy machine starve this one.

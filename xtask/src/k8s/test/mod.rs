@@ -9,6 +9,7 @@ pub mod product;
 mod release;
 mod sites;
 mod step;
+mod trial;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -48,6 +49,7 @@ a plot (k8s.svg), the load history and the Helm values. Exits with 1 if a limit 
 Examples:
   cargo xtask k8s test
   cargo xtask k8s test --sites
+  cargo xtask k8s test --trial
   cargo xtask k8s test --step kill-leader,freeze --keep
   cargo xtask k8s test --binary target/release/holdfast --later target/release/holdfast-next")]
 pub struct Args {
@@ -57,6 +59,9 @@ pub struct Args {
     /// Instead of the steps, install a Helm release at each of three sites, and simulate the loss of a site
     #[arg(long, conflicts_with = "step")]
     sites: bool,
+    /// Instead of the steps, install values-demo.yaml in an empty namespace, and delete each pod in turn
+    #[arg(long, conflicts_with_all = ["step", "sites", "sessions"])]
+    trial: bool,
     /// Concurrent sessions
     #[arg(long, default_value_t = 100, value_name = "N")]
     sessions: u32,
@@ -85,7 +90,7 @@ pub struct Args {
 
 impl Args {
     fn steps(&self) -> &[Step] {
-        if self.step.is_empty() && !self.sites { Step::value_variants() } else { &self.step }
+        if self.step.is_empty() && !self.sites && !self.trial { Step::value_variants() } else { &self.step }
     }
 
     /// Passes the requested sessions and rate to the `load` command. The command runs until the test stops
@@ -144,6 +149,11 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     for image in images {
         cluster::load(&image)?;
     }
+    if args.trial {
+        trial::test(args, &binary, &folder, &mut report)?;
+        report.finish(&folder, args.verbose)?;
+        return Ok(report);
+    }
     let agents = args.sessions.div_ceil(10);
     let release = Release::prepare(&binary, &folder, (args.helm, (args.sessions, agents)))?;
     if args.sites {
@@ -193,6 +203,14 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     Ok(load)
 }
 
+/// Ends the load run, whose verdict must be ok.
+fn end_load(play: LoadProcess, report: &mut Report) -> anyhow::Result<()> {
+    let (is_ok, verdict) = play.end()?;
+    report.note(verdict);
+    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
+    Ok(())
+}
+
 /// Runs one complete conversation.
 fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     let mut load = load_command(binary, &[String::new()])?;
@@ -237,9 +255,7 @@ fn run_steps(
         let watched = watch.as_ref().map(|watch| watch.observe(*step, span)).transpose()?;
         done.push(Done { step: *step, span, watched });
     }
-    let (is_ok, verdict) = play.end()?;
-    report.note(verdict);
-    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
+    end_load(play, report)?;
     ensure!(!done.is_empty(), "no step succeeded");
     Ok(done)
 }

@@ -92,13 +92,28 @@ pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> an
     let what = format!("{count} nodes are ready and own every shard, and {EDGES} edges are ready");
     until((&what, PATIENCE), alive, || {
         let nodes = nodes()?;
-        let edges = edges()?;
-        for (pods, count) in [(&nodes, count), (&edges, EDGES)] {
-            let ready = pods.iter().filter(|pod| pod.is_ready).count();
-            ensure!(ready == count && pods.len() == count, "{ready} of {} pods are ready", pods.len());
-        }
+        are_ready(&nodes, count)?;
+        are_ready(&edges()?, EDGES)?;
         owned(&nodes)
     })
+}
+
+/// Waits until a label selects exactly `count` pods, all of them are ready, and every shard has an owner.
+pub fn wait_until_ready(
+    selector: &str,
+    count: usize,
+    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    until((&format!("{count} pods are ready, and every shard has an owner"), PATIENCE), alive, || {
+        are_ready(&all(selector)?, count)?;
+        owned(&nodes()?)
+    })
+}
+
+fn are_ready(pods: &[Pod], count: usize) -> anyhow::Result<()> {
+    let ready = pods.iter().filter(|pod| pod.is_ready).count();
+    ensure!(ready == count && pods.len() == count, "{ready} of {} pods are ready", pods.len());
+    Ok(())
 }
 
 /// Waits until no Service routes to the machine.

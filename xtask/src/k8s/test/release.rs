@@ -44,15 +44,16 @@ pub struct Release {
     folder: PathBuf,
     helm: PathBuf,
     binary: PathBuf,
+    /// One of the chart's values files, which the test's values override.
+    preset: Option<PathBuf>,
 }
 
 impl Release {
-    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people`
-    /// holds the number of sessions and the number of agents.
-    pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
+    /// Creates the empty namespace, and writes the values.
+    fn new(binary: &Path, folder: &Path, helm: u8, values: &serde_json::Value) -> anyhow::Result<Self> {
         let folder = folder.to_owned();
         let binary = binary.to_owned();
-        let release = Self { folder, helm: cluster::helm(helm), binary };
+        let release = Self { folder, helm: cluster::helm(helm), binary, preset: None };
         ensure!(release.helm.is_file(), "unsupported Helm version {helm}: use 3 or 4");
         let strict = "pod-security.kubernetes.io/enforce=restricted";
         step::run("create the namespace", silent(&mut kubectl(&["create", "namespace", NAMESPACE])))?;
@@ -60,11 +61,24 @@ impl Release {
             "restrict the namespace",
             silent(&mut kubectl(&["label", "namespace", NAMESPACE, strict])),
         )?;
+        std::fs::write(release.values(), format!("{values:#}\n"))?;
+        Ok(release)
+    }
+
+    /// Prepares an installation of `values-demo.yaml`, which needs only a namespace.
+    pub fn trial(binary: &Path, folder: &Path, helm: u8, values: &serde_json::Value) -> anyhow::Result<Self> {
+        let preset = Some(step::root().join("helm/holdfast/values-demo.yaml"));
+        Ok(Self { preset, ..Self::new(binary, folder, helm, values)? })
+    }
+
+    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people`
+    /// holds the number of sessions and the number of agents.
+    pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
+        let release = Self::new(binary, folder, helm, &values())?;
         Store { nodes: "1".to_owned(), namespace: NAMESPACE.to_owned() }.up()?;
         taint()?;
         release.claim_for_reports()?;
         release.secrets(people)?;
-        std::fs::write(release.values(), format!("{:#}\n", values()))?;
         Ok(release)
     }
 
@@ -160,12 +174,21 @@ impl Release {
         helm
     }
 
+    /// A `helm install` or `helm upgrade` of the chart with the test's values.
+    fn deploy(&self, action: &str, name: &str) -> Command {
+        let mut helm = self.helm(&[action, name, "--wait", "--timeout", HELM_TIMEOUT]);
+        helm.arg(step::root().join("helm/holdfast"));
+        for file in self.preset.iter().chain([&self.values()]) {
+            helm.arg("--values").arg(file);
+        }
+        helm
+    }
+
     /// Installs a release with additional values, and returns the time until its nodes were ready.
     pub fn install_as(&self, name: &str, values: &serde_json::Value) -> anyhow::Result<Duration> {
         let file = self.folder.join(format!("values-{name}.json"));
         std::fs::write(&file, format!("{values:#}\n"))?;
-        let mut helm = self.helm(&["install", name, "--wait", "--timeout", HELM_TIMEOUT]);
-        helm.arg(step::root().join("helm/holdfast")).arg("--values").arg(self.values());
+        let mut helm = self.deploy("install", name);
         step::run(&format!("helm install {name}"), silent(helm.arg("--values").arg(file)))
     }
 
@@ -176,9 +199,7 @@ impl Release {
 
     /// Runs `helm upgrade` with these `--set` arguments.
     pub fn upgrade(&self, set: &[String]) -> anyhow::Result<()> {
-        let chart = step::root().join("helm/holdfast");
-        let mut helm = self.helm(&["upgrade", NAME, "--wait", "--timeout", HELM_TIMEOUT]);
-        helm.arg(chart).arg("--values").arg(self.values());
+        let mut helm = self.deploy("upgrade", NAME);
         helm.args(set.iter().flat_map(|value| ["--set", value]));
         step::run(format!("helm upgrade {}", set.join(" ")).trim_end(), silent(&mut helm)).map(drop)
     }

@@ -10,14 +10,14 @@ use serde_json::{Map, Value, json};
 
 use super::pods::{self, Pod};
 use super::release::{self, NAME, NAMESPACE, Release};
-use super::{Args, load_command, record};
+use super::{Args, end_load, load_command, record};
 use crate::drill::observe::history::History;
 use crate::drill::observe::window::{Percentiles, Span, fault_pauses};
 use crate::drill::play::LoadProcess;
 use crate::drill::scene::clock::unix;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::place;
-use crate::report::{Bound, Report};
+use crate::report::Report;
 
 const SITES: [(&str, Node); 3] = [("east", Node(1)), ("north", Node(2)), ("west", Node(3))];
 const NODES_PER_SITE: usize = 2;
@@ -45,9 +45,7 @@ pub fn test(
     let from = unix();
     record(report, "the loss and return of a site", lose_site(&mut play));
     let span = Span { from, to: unix() };
-    let (is_ok, verdict) = play.end()?;
-    report.note(verdict);
-    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
+    end_load(play, report)?;
     let pauses = fault_pauses(&History::read(&history)?.messages, span);
     report.headline("p99 pause", Percentiles::of(pauses.into_values()).p99, "ms");
     SITES.iter().try_for_each(|(site, _)| release.has_first_generation(&format!("{site}-ops")))?;

@@ -1,0 +1,96 @@
+//! `cargo xtask k8s test --trial`: one `helm install` of `values-demo.yaml` gives an installation that
+//! survives the loss of any one pod, and keeps its generated Secrets.
+
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::ensure;
+use holdfast_drill_analysis::impact::{Fault, Group, Impact};
+use serde_json::{Value, json};
+
+use super::release::{self, NAME, NAMESPACE, Release};
+use super::step::{NODES, delete};
+use super::{AFTER, Args, end_load, pods, record};
+use crate::drill::observe::history::History;
+use crate::drill::observe::window::Span;
+use crate::drill::play::LoadProcess;
+use crate::drill::scene::clock::unix;
+use crate::k8s::cluster::{self, ready::kubectl};
+use crate::k8s::image::Image;
+use crate::report::Report;
+
+/// Selects the pods that keep running.
+const SERVERS: &str = "app.kubernetes.io/component in (node, cassandra, canary)";
+/// The nodes, three Cassandra servers and the canary.
+const SERVER_COUNT: usize = NODES + 3 + 1;
+/// The combined capacity of the demo's agents.
+const SESSIONS: &str = "10";
+
+pub fn test(args: &Args, binary: &Path, folder: &Path, report: &mut Report) -> anyhow::Result<()> {
+    cluster::load(&Image::Cassandra.make()?)?;
+    let release = Release::trial(binary, folder, args.helm, &values())?;
+    report.headline("helm install", release.install_as(NAME, &json!({}))?.as_secs_f64(), "s");
+    report.headline("helm test", release.test()?.as_secs_f64(), "s");
+    pods::wait_until_ready(SERVERS, SERVER_COUNT, &mut || Ok(()))?;
+
+    let history = folder.join("history.jsonl");
+    let mut play = LoadProcess::of(load(binary, folder, args.rate)?, Vec::new(), &history)?;
+    play.wait(AFTER)?;
+    let mut deletions = Vec::new();
+    for pod in pods::all(SERVERS)? {
+        let from = unix();
+        delete("pod", &pod.name)?;
+        pods::wait_until_ready(SERVERS, SERVER_COUNT, &mut || play.alive())?;
+        play.wait(AFTER)?;
+        deletions.push((pod.name, Span { from, to: unix() }));
+    }
+    record(report, "helm upgrade keeps the Secrets", upgrade(&release));
+    end_load(play, report)?;
+
+    let mut history = History::read(&history)?;
+    history.use_delivery_times();
+    for (pod, window) in deletions {
+        let impact = Impact::of(Fault { window, ..Fault::default() }, &history);
+        report.headline(format!("{pod}: p99 pause"), impact.percentiles(Group::All).p99, "ms");
+        report.headline(format!("{pod}: failures"), impact.failures(Group::All).count() as f64, "requests");
+    }
+    if args.keep { Ok(()) } else { release::remove() }
+}
+
+/// Local images, and resource requests that fit machines which share one host.
+fn values() -> Value {
+    let resources = json!({"requests": {"cpu": "100m"}});
+    json!({
+        "image": {"repository": "localhost/holdfast", "tag": "dev", "pullPolicy": "Never"},
+        "trial": {"cassandra": {"image": "localhost/cassandra:5.0", "resources": resources}},
+    })
+}
+
+/// A load run in which the demo's agents sign in with the generated password.
+fn load(binary: &Path, folder: &Path, rate: f64) -> anyhow::Result<Command> {
+    let agents = folder.join("agents");
+    let template = "--output=go-template={{.data.agents | base64decode}}";
+    std::fs::write(&agents, secrets(&format!("{NAME}-password"), template)?)?;
+    let mut load = cluster::command_in_network(binary)?;
+    load.args(["load", "--synthetic", "--duration", "86400", "--service", "support"]);
+    load.args(["--url", &release::address("public")?, "--staff-url", &release::address("staff")?]);
+    load.args(["--sessions", SESSIONS, "--rate", &rate.to_string(), "--agents"]).arg(agents);
+    Ok(load)
+}
+
+fn upgrade(release: &Release) -> anyhow::Result<()> {
+    let selector = format!("--selector=app.kubernetes.io/instance={NAME}");
+    let contents = || secrets(&selector, "--output=jsonpath={.items[*].data}");
+    let before = contents()?;
+    release.upgrade(&[])?;
+    ensure!(contents()? == before, "the upgrade changed a generated Secret");
+    Ok(())
+}
+
+/// The output of `kubectl get secrets`, which must not be empty.
+fn secrets(which: &str, format: &str) -> anyhow::Result<Vec<u8>> {
+    let output = kubectl(&["--namespace", NAMESPACE, "get", "secrets", which, format]).output()?;
+    let error = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.success() && !output.stdout.is_empty(), "found no Secret for {which}: {error}");
+    Ok(output.stdout)
+}
