@@ -90,6 +90,7 @@ fn check(tree: &Tree) -> Vec<String> {
 fn may_depend(name: &str, dependency: &str) -> bool {
     let layer = |name: &str| LAYERS.iter().position(|layer| *layer == name);
     let highest = match name {
+        "load-test" if dependency == "holdfast-metrics" => return true,
         "load-test" => layer("base"),
         "config-editor" => layer("config"),
         "runtime" | "metrics" => layer("base"),

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::limits::PROBLEMS_MAX;
+use holdfast_base::types::synthetic::{self, CANARY};
 use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
 use holdfast_runtime::Runtime;
@@ -70,10 +71,32 @@ async fn errors(centers: &Centers, new: &Center, source: VersionSource) -> Vec<S
     if let Some(why) = lockout(&centers.declared(), new, source) {
         return vec![why.to_owned()];
     }
+    if let Some(table) = canary_reader(new) {
+        return vec![format!("{table}.units: `{CANARY}` is reserved for the continuous canary; remove it")];
+    }
     let mut center = new.clone();
     let files = centers.secret_directory().read(&center.secret_files()).await;
     let errors = center.resolve_secrets(&files);
     errors.iter().take(PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
+}
+
+/// The first table that grants the canary's unit. Lists, reports and searches show only the caller's units.
+fn canary_reader(center: &Center) -> Option<String> {
+    let agents = center.agents.iter().map(|(name, agent)| ("agent", &name.0, &agent.units));
+    let keys = center.keys.iter().map(|(name, key)| ("key", name, &key.units));
+    let groups = center.sign_in.iter().flat_map(|(name, provider)| {
+        provider.group.values().map(move |group| ("sign_in", name, &group.units))
+    });
+    let (section, name, _) =
+        agents.chain(keys).chain(groups).find(|(_, _, units)| units.iter().any(|unit| unit == CANARY))?;
+    Some(format!("{section}.{name}"))
+}
+
+/// Whether a key belongs to an entry that `holdfast drill` maintains. The operator's files may lack such an
+/// entry or have an older form of it, and must still apply.
+fn is_synthetic(path: &str) -> bool {
+    let mut parts = path.split('.');
+    parts.next().zip(parts.next()).is_some_and(|(section, name)| synthetic::is_entry(section, name))
 }
 
 /// A file may leave the administration to a key. Nobody can sign in to the console with one.
@@ -110,8 +133,9 @@ async fn restored_access(
     }
     let (active, new) = (centers.declared(), new.clone());
     let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
-    let gained =
+    let mut gained =
         parse_off_thread(store.1, bytes, move || new.grants_beyond(&active)).await.ok_or_else(stopping)?;
+    gained.retain(|grant| !is_synthetic(&grant.path()));
     if !gained.is_empty() {
         versions::load_former(store, centers, &Wanted::AllAgents).await?;
     }
@@ -171,5 +195,6 @@ async fn discarded_changes(
     let changes = parse_off_thread(store.1, bytes, move || center::discarded(&before, &active, &new));
     let describe =
         |change: center::Change| format!("{change} (discards a change made since version {start})");
-    Ok(changes.await.ok_or_else(stopping)?.into_iter().map(describe).collect())
+    let changes = changes.await.ok_or_else(stopping)?.into_iter();
+    Ok(changes.filter(|change| !is_synthetic(&change.path)).map(describe).collect())
 }

@@ -1,6 +1,6 @@
 //! The `load`, `check`, `corpus` and `drill` commands. They use only the public API, as any client does.
 //!
-//! Workspace dependencies: `drill-analysis`, `text` and `base`. Start at `load/`.
+//! Workspace dependencies: `drill-analysis`, `metrics`, `text` and `base`. Start at `load/`.
 
 pub mod check;
 mod clock;

@@ -6,6 +6,7 @@ pub mod accounts;
 mod appearance;
 mod audit;
 mod backup_script;
+mod canary;
 mod config;
 mod coverage;
 mod defaults;

@@ -68,7 +68,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     drill.args(["--mend", &format!("rm {}", broken.display())]).arg("--report").arg(&report);
     drill.args(args.most.map(|most| format!("--most={most}")));
     fails_to_start(drill.env("HOLDFAST_KEY", key), &report)?;
-    drill.env("HOLDFAST_DRILL_PASSWORD", PASSWORD);
+    drill.env_remove("HOLDFAST_DRILL_PASSWORD");
     let status = drill.status().context("holdfast drill cannot be run")?;
     ensure!(!broken.exists(), "the custom scenario's fault was not repaired");
     ensure!(status.success(), "holdfast drill: {status}");

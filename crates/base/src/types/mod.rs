@@ -6,6 +6,7 @@ mod encoding;
 pub mod file;
 mod reservation;
 pub mod routing;
+pub mod synthetic;
 mod workbin;
 
 use std::fmt;

@@ -1,5 +1,6 @@
 //! Rules that span several tables, checked after the last file is read.
 
+use holdfast_base::types::synthetic::CANARY;
 use holdfast_text::normalize::hint;
 
 use super::reader::{Findings, Problem, SourceLocation};
@@ -72,7 +73,7 @@ fn warn_of_kept_contacts(center: &Center, findings: &Findings) -> Option<Problem
         return None;
     }
     let expires = |name: &String| center.services.get(name).is_some_and(|service| service.keep.is_some());
-    let (_, at) = findings.references.tables("service").find(|(name, _)| expires(name))?;
+    let (_, at) = findings.references.tables("service").find(|(name, _)| *name != CANARY && expires(name))?;
     Some(SourceLocation { key: format!("{}.keep", at.key), ..at.clone() }.problem(
         "deletes conversations, but their customers' contact profiles are kept forever; set `contacts_keep` \
          in [privacy]",

@@ -1,5 +1,6 @@
 //! The command line of `holdfast drill`.
 
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -10,6 +11,8 @@ use secrecy::SecretString;
 use super::custom::Commands;
 use super::scenario::Scenario;
 
+const PASSWORD_VARIABLE: &str = "HOLDFAST_DRILL_PASSWORD";
+
 /// Injects faults into a running cluster, and measures their effect on conversations.
 ///
 /// Runs test conversations (canaries) alongside the real ones. The report shows how long conversations
@@ -19,20 +22,18 @@ use super::scenario::Scenario;
 #[derive(Args, Clone, Debug)]
 #[command(
     arg_required_else_help = true,
-    after_help = "Before the first drill, add a service and agents for the canaries. Both are hidden
-from customers.
-  export HOLDFAST_KEY=...                            # an admin's API key or token
-  export HOLDFAST_DRILL_PASSWORD=$(openssl rand -hex 16)
-  holdfast export > center.toml
-  holdfast drill --canaries > canaries.toml
-  holdfast apply center.toml canaries.toml
+    after_help = "A drill adds a unit, a service and agents for its canaries to the configuration, and gives
+those agents a new random password each time.
 
 Examples:
+  export HOLDFAST_KEY=...                            # an admin's API key or token
   holdfast drill --plan kill                         # dry run: show the target and the safety checks
   holdfast drill kill --rounds 3
   holdfast drill freeze cut-store rolling --yes --report /tmp/drill
   holdfast drill custom --break 'ssh cass-2 systemctl stop cassandra' \\
       --mend 'ssh cass-2 systemctl start cassandra'
+  holdfast drill --set-up                            # once, for the continuous canary
+  holdfast drill --watch --url https://chat.example.com
 
 Exit codes:
    0  passed
@@ -44,14 +45,24 @@ Exit codes:
 )]
 pub struct DrillArgs {
     /// Scenarios to run, in order
-    #[arg(value_enum, value_name = "SCENARIO", required_unless_present = "canaries")]
+    #[arg(value_enum, value_name = "SCENARIO", required_unless_present_any = ["canaries", "set_up", "watch"])]
     pub scenarios: Vec<Scenario>,
     /// Dry run: show the targets and the results of the safety checks
     #[arg(long)]
     pub plan: bool,
-    /// Print the contact center configuration for the canary conversations and exit
+    /// Print a configuration with canary agents whose password you keep, and exit
     #[arg(long, conflicts_with_all = ["scenarios", "plan"])]
     pub canaries: bool,
+    /// Add the continuous canary's configuration if it is missing, and exit; with --plan, only print it
+    #[arg(long, conflicts_with_all = ["scenarios", "canaries"])]
+    pub set_up: bool,
+    /// Run the continuous canary: hold one conversation per --window through --url; it needs no key
+    #[arg(long, group = "staff_or_watch", requires = "urls")]
+    #[arg(conflicts_with_all = ["scenarios", "plan", "canaries", "set_up"])]
+    pub watch: bool,
+    /// For --watch: the address at which /metrics is served
+    #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:7083")]
+    pub listen: SocketAddr,
     /// Do not ask for confirmation
     #[arg(long)]
     pub yes: bool,
@@ -89,15 +100,15 @@ pub struct DrillArgs {
     /// File containing an admin's API key or token [default: the HOLDFAST_KEY environment variable]
     #[arg(long, value_name = "FILE")]
     pub key_file: Option<PathBuf>,
-    /// File containing the canary agents' password [default: the HOLDFAST_DRILL_PASSWORD environment
-    /// variable]
+    /// File containing the password of the agents from --canaries; the drill then changes no configuration
+    /// [default: the HOLDFAST_DRILL_PASSWORD environment variable, if it is set]
     #[arg(long, value_name = "FILE")]
     pub password_file: Option<PathBuf>,
     /// Public URL for canary customers, such as a load balancer [default: the nodes' own addresses]
-    #[arg(long = "url", value_name = "URL", requires = "staff_urls")]
+    #[arg(long = "url", value_name = "URL", requires = "staff_or_watch")]
     pub urls: Vec<String>,
     /// Staff URL for canary agents, such as a load balancer
-    #[arg(long = "staff-url", value_name = "URL", requires = "urls")]
+    #[arg(long = "staff-url", value_name = "URL", group = "staff_or_watch", requires = "urls")]
     pub staff_urls: Vec<String>,
     /// For the custom scenario: the shell command that injects the fault
     #[arg(long = "break", value_name = "COMMAND", requires = "mends")]
@@ -123,13 +134,17 @@ impl DrillArgs {
         secret(self.key_file.as_deref(), "HOLDFAST_KEY", "an admin's API key or token").map(Into::into)
     }
 
-    /// The password of the canary agents.
+    pub(super) fn has_password(&self) -> bool {
+        self.password_file.is_some() || std::env::var_os(PASSWORD_VARIABLE).is_some()
+    }
+
+    /// The password of the operator's canary agents.
     ///
     /// # Errors
     /// Neither `--password-file` nor the environment variable provides the password.
     pub fn password(&self) -> Result<String> {
         let what = "the canary agents' password; see holdfast drill --help";
-        secret(self.password_file.as_deref(), "HOLDFAST_DRILL_PASSWORD", what)
+        secret(self.password_file.as_deref(), PASSWORD_VARIABLE, what)
     }
 
     pub(super) fn custom(&self) -> Result<Commands> {

@@ -3,7 +3,7 @@
 //! is killed. The drill authenticates with an admin's key, and needs no access to the machines or Kubernetes.
 //!
 //! Reading order: `scenario` (the faults), `nodes` (the cluster and the safety checks), `round`, `report`.
-//! The crate `drill-analysis` evaluates the rounds.
+//! The crate `drill-analysis` evaluates the rounds. `watch` is the continuous canary.
 
 mod args;
 pub mod canaries;
@@ -15,6 +15,8 @@ mod nodes;
 mod report;
 mod round;
 mod scenario;
+mod set_up;
+mod watch;
 
 use std::io::{BufRead as _, IsTerminal as _};
 use std::path::PathBuf;
@@ -30,6 +32,7 @@ use holdfast_drill_analysis::history::History;
 use holdfast_drill_analysis::window::Span;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
+pub use report::is_scenario;
 use report::{Load, Measured, Report, Subject, files};
 use round::{Round, now};
 use scenario::Scenario;
@@ -80,7 +83,12 @@ impl DrillArgs {
             Ok(runtime) => runtime,
             Err(error) => return failed(NOT_STARTED)(error.into()),
         };
+        // An error only means that a crypto provider is already installed.
+        let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         runtime.block_on(async {
+            if self.watch || self.set_up {
+                return self.canary().await.map_or_else(failed(NOT_STARTED), |()| ExitCode::SUCCESS);
+            }
             match self.begin().await {
                 Ok(Begun::Yes(prepared)) => {
                     self.play(*prepared).await.unwrap_or_else(failed(report::BROKEN_OFF))
@@ -89,6 +97,18 @@ impl DrillArgs {
                 Err(error) => failed(NOT_STARTED)(error),
             }
         })
+    }
+
+    /// Runs the continuous canary, or adds or prints its configuration.
+    async fn canary(&self) -> Result<()> {
+        if self.watch {
+            return watch::run(self).await;
+        }
+        if self.plan {
+            watch::tables().iter().for_each(|table| print!("{}", table.toml()));
+            return Ok(());
+        }
+        set_up::add(self, &watch::tables()).await
     }
 
     async fn begin(&self) -> Result<Begun> {
@@ -107,7 +127,8 @@ impl DrillArgs {
             let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
             eprintln!("--- starting canary conversations");
             let history = folder.join(files::HISTORY);
-            let canaries = files::replace(&history, canaries::start(self, listeners, &history)).await?;
+            let agents = canaries::agents(self, &nodes).await?;
+            let canaries = files::replace(&history, canaries::start(agents, listeners, &history)).await?;
             anyhow::Ok((subject, folder, canaries))
         }
         .await;
@@ -175,6 +196,7 @@ impl DrillArgs {
         report.print(self.verbose);
         report.write(&folder, &history)?;
         eprintln!("full report: {}", folder.join("report.html").display());
+        report.record(&nodes, self.rounds).await;
         Ok(report.exit_code())
     }
 

@@ -37,6 +37,7 @@ use super::check::{Report, check_file};
 use super::clock::Clock;
 use super::history::ActorLog;
 use holdfast_base::limits::{LOAD_END_WAIT, LOAD_GLANCE};
+use holdfast_base::types::synthetic::DRILL;
 use run::{Counts, Run};
 
 /// The limit on concurrent sign-ins. It is low because password hashing is expensive for the server.
@@ -104,9 +105,6 @@ impl Playing {
         self.played.join_next().await.context("no conversations were run")?.context("the run panicked")?
     }
 }
-
-/// The service name for the test conversations of a drill.
-pub(crate) const CANARY_SERVICE: &str = "drill";
 
 /// Closes the history once all clients have dropped the run.
 async fn finish(mut run: Arc<Run>) -> Result<()> {
@@ -193,7 +191,7 @@ async fn stage(run: &Arc<Run>) -> Result<()> {
 
 async fn read_desk(run: &Arc<Run>, index: usize, mut log: ActorLog, token: String) {
     readback::agent(run, index, &mut log, &token).await;
-    if run.options.service == CANARY_SERVICE {
+    if run.options.service == DRILL {
         tokio::select! {
             () = dismiss_follow_ups(run, index, &token) => {}
             () = Clock::sleep(DISMISS_WITHIN) => eprintln!("some canary conversations may still need a follow-up"),

@@ -7,7 +7,6 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use super::CANARY_SERVICE;
 use super::link::wire::{Ack, Event, Refused, Say};
 use super::options::Content;
 use super::run::{Counts, Run, Talk};
@@ -19,6 +18,7 @@ use holdfast_base::limits::{
     LOAD_ANSWER_WAIT, LOAD_LEISURE, LOAD_QUIET, LOAD_RECONNECT_WAIT, LOAD_REPEAT_WAIT,
 };
 use holdfast_base::types::MessageId;
+use holdfast_base::types::synthetic::DRILL;
 
 /// The minimum delay before an idle client reconnects, which gives the takeover time to finish. The web
 /// clients also wait.
@@ -419,7 +419,7 @@ fn message_id(run: &Run, side: Side, turn: u32) -> String {
     id.push(prefix(side));
     // Writing to a String does not fail.
     let _ = write!(id, "{turn}");
-    if run.options.service == CANARY_SERVICE {
+    if run.options.service == DRILL {
         id.push_str(MessageId::CANARY_SUFFIX);
     }
     id

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::JournalId;
+use holdfast_base::types::synthetic::CANARY;
 use holdfast_store::rows::{Row, Rows};
 
 use super::datasets::{Closed, Entry};
@@ -96,7 +97,8 @@ impl DatasetReader {
             .cells()
             .filter(|(dimensions, _)| dimensions.is_conversation_total() == wants_totals)
             .filter(|(dimensions, _)| {
-                self.units.as_ref().is_none_or(|units| units.contains(&dimensions.unit))
+                dimensions.unit != CANARY
+                    && self.units.as_ref().is_none_or(|units| units.contains(&dimensions.unit))
             })
             .map(|(dimensions, vector)| Entry {
                 zone: self.period.zone(),

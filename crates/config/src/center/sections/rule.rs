@@ -5,6 +5,7 @@ use std::fmt;
 
 use holdfast_base::limits;
 use holdfast_base::types::AgentId;
+use holdfast_base::types::synthetic::CANARY;
 use holdfast_text::normalize::fold;
 use holdfast_text::phrases::Phrases;
 
@@ -154,7 +155,7 @@ impl Rule {
     /// Whether it runs in this service.
     #[must_use]
     pub fn covers(&self, service: &str) -> bool {
-        self.services.is_empty() || self.services.iter().any(|own| own == service)
+        (self.services.is_empty() && service != CANARY) || self.services.iter().any(|own| own == service)
     }
 
     /// How many of its effects work only in the inbox.

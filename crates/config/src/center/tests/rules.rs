@@ -99,3 +99,17 @@ fn a_rule_whose_tag_carries_its_effect_past_a_question_gets_no_warning() {
     let warnings = read(&[Source { name: "c.toml", text: &text }], Origin::New).unwrap().warnings;
     assert!(!warnings.iter().any(|warning| warning.message.contains("other effects")), "{warnings:?}");
 }
+
+#[test]
+fn rules_and_webhooks_for_all_services_omit_the_continuous_canary() {
+    let secret = "A".repeat(32);
+    let center = good(&format!(
+        r#"{BASE}
+rule.all = {{ when = "message", add_tags = ["refund"] }}
+webhook.all = {{ url = "https://crm.example.com/", secret = "whsec_{secret}", events = ["message"] }}
+"#
+    ));
+    let (rule, webhook) = (&center.rules.all()[0].1, center.subscription("all").expect("a subscription"));
+    assert!(rule.covers("shop") && webhook.covers("shop"));
+    assert!(!rule.covers("holdfast-canary") && !webhook.covers("holdfast-canary"));
+}

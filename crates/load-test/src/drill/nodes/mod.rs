@@ -41,8 +41,6 @@ impl Nodes {
     /// # Errors
     /// The node at `first` does not respond, or is not part of a cluster.
     pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
-        // An error only means that a crypto provider is already installed.
-        let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
         let first = first.trim_end_matches('/').to_owned();
         let scheme = if first.starts_with("https:") { "https" } else { "http" };
@@ -138,6 +136,31 @@ impl Nodes {
             self.send(request).await
         });
         let _ = join_all(asked).await;
+    }
+
+    /// Makes each responding node activate the newest configuration now, rather than at its next check.
+    pub async fn refresh_configuration(&self) {
+        let request = |node: &NodeEndpoints| self.http.get(format!("{}/v1/admin/config", self.ops(node)));
+        let _ = join_all(self.endpoints.iter().map(|node| self.send(request(node)))).await;
+    }
+
+    /// Stores the scenarios' verdicts through the first node that accepts them.
+    ///
+    /// # Errors
+    /// Every node rejects them, or does not respond.
+    pub async fn record(&self, verdicts: &[Value]) -> Result<()> {
+        let mut errors = Vec::new();
+        'nodes: for node in &self.endpoints {
+            let url = format!("{}/v1/drill/verdicts", self.ops(node));
+            for verdict in verdicts {
+                if let Err(error) = self.send(self.http.post(&url).json(verdict)).await {
+                    errors.push(format!("{}: {error:#}", node.name));
+                    continue 'nodes;
+                }
+            }
+            return Ok(());
+        }
+        bail!("{}", errors.join("; "));
     }
 
     /// Returns the name and the metrics text of each node that responds.

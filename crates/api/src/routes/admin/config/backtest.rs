@@ -11,6 +11,7 @@ use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::{self, Moment};
 use holdfast_audit::Outcome;
 use holdfast_base::limits::CENTER_BYTES;
+use holdfast_base::types::synthetic::CANARY;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config_editor::{Caller, Edit, Finding, Proposal, Snapshot};
 use holdfast_domain::session::rules::RuleReplay;
@@ -222,6 +223,9 @@ async fn examine(
     else {
         return Ok(None);
     };
+    if scan.state.service() == CANARY {
+        return Ok(None);
+    }
     let mut replay = RuleReplay::new(id);
     let mut pages = scan.pages();
     while let Some(page) = readable(pages.next().await)? {

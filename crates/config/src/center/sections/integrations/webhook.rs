@@ -1,6 +1,7 @@
 //! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
 use holdfast_base::limits;
+use holdfast_base::types::synthetic::CANARY;
 use holdfast_text::normalize::hint;
 
 use super::credentials::{check_signing_secret, endpoint};
@@ -66,7 +67,7 @@ impl Subscription {
     /// Whether it receives the conversations of this service.
     #[must_use]
     pub fn covers(&self, service: &str) -> bool {
-        self.services.is_empty() || self.services.iter().any(|own| own == service)
+        (self.services.is_empty() && service != CANARY) || self.services.iter().any(|own| own == service)
     }
 }
 
