@@ -32,6 +32,32 @@ fn supervisor_key() -> String {
 }
 
 #[tokio::test]
+async fn a_maintenance_key_reaches_only_its_three_routes() {
+    let node = start(&supervisor_key().replace("\"agent\", \"supervisor\"", "\"maintenance\"")).await;
+    let send = async |method: &str, url: String| {
+        http_request(method, &url).bearer(SUPERVISOR_KEY).send().await.status
+    };
+    let staff = holdfast_api::openapi(Surface::Staff);
+    let mut permitted = Vec::new();
+    for (method, path) in [operations(&staff), operations(&ops::openapi())].concat() {
+        if send(&method, format!("{}{path}", node.ops())).await != 403 {
+            permitted.push(format!("{method} {path}"));
+        }
+    }
+    permitted.sort();
+    assert_eq!(
+        permitted,
+        ["GET /v1/admin/store", "POST /v1/admin/store/backup-pause", "POST /v1/admin/store/maintenance"]
+    );
+    for path in ["/v1/records", "/v1/agents/me", "/v1/admin/audit"] {
+        assert_eq!(send("GET", format!("{}{path}", node.staff())).await, 403, "{path}");
+    }
+    for (method, path) in [("GET", "/v1/config"), ("GET", "/v1/drill"), ("POST", "/cluster/remove")] {
+        assert_eq!(send(method, format!("{}{path}", node.ops())).await, 403, "{path}");
+    }
+}
+
+#[tokio::test]
 async fn every_admin_operation_rejects_everyone_but_admins() {
     let accounts = [account("sam", "supervisor", "demo"), account("ada", "admin", "other"), supervisor_key()];
     let node = start(&format!("[unit.other]\ntitle = \"Other\"\n{}", accounts.concat())).await;

@@ -36,6 +36,11 @@ pub fn permits(state: &ApiState, staff: &Staff, permission: Permission) -> Resul
     Rights::new(&state.center(), &staff.principal).require(permission)
 }
 
+/// Rejects an authenticated caller who is neither an admin nor a key with the role `maintenance`.
+pub fn permits_maintenance(state: &ApiState, staff: &Staff) -> Result<(), Problem> {
+    if staff.is_maintenance { Ok(()) } else { permits(state, staff, Permission::Administer) }
+}
+
 /// An authenticated account or API key.
 #[derive(Clone)]
 pub struct Caller {
@@ -102,5 +107,17 @@ impl Deref for AdminAccess {
 
     fn deref(&self) -> &Self::Target {
         &self.0
+    }
+}
+
+/// [`AdminAccess`] for the routes that a key with the role `maintenance` may also call.
+pub struct MaintenanceAccess(pub AdminAccess);
+
+impl FromRequestParts<Arc<ApiState>> for MaintenanceAccess {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
+        permits_maintenance(state, &authenticate(parts, state).await?)?;
+        Backend::of(parts).map(AdminAccess).map(Self)
     }
 }

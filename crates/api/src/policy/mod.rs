@@ -64,7 +64,7 @@ pub(crate) use backlog::tally::Backlog;
 pub(crate) use boards::view::Index;
 pub(crate) use boards::{BoardFeed, Boards, board_frame, team_board_changed};
 pub use caller::permits;
-pub(crate) use caller::{AdminAccess, Backend, Caller};
+pub(crate) use caller::{AdminAccess, Backend, Caller, MaintenanceAccess, permits_maintenance};
 pub(crate) use conversation::{Read, Redactable, SessionPermit, admit_reader};
 pub(crate) use corrections::MergeRequest;
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};

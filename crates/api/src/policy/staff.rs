@@ -27,6 +27,8 @@ const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-
 pub struct Staff {
     /// The caller's identity for the router.
     pub(super) principal: Principal,
+    /// Whether the caller is an API key with the role `maintenance`. Its principal has no roles.
+    pub(super) is_maintenance: bool,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,
     /// When the token expires; API keys do not expire.
@@ -102,7 +104,12 @@ pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code
         router.refresh_center().await;
         found = verify(token, state);
     }
-    Ok(Staff { origin: Origin::of(parts, state), ..found? })
+    let found = found?;
+    // Some routes serve every authenticated caller. The admin API's guard decides route by route.
+    if found.is_maintenance && !parts.uri.path().starts_with("/v1/admin/") {
+        return Err(Code::NotAllowed);
+    }
+    Ok(Staff { origin: Origin::of(parts, state), ..found })
 }
 
 fn may_be_behind(token: &str, state: &ApiState) -> bool {
@@ -138,6 +145,7 @@ fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
         let grant = Grant::new(holder, &principal, None);
         return Ok(Staff {
             principal,
+            is_maintenance: key.is_maintenance,
             device: None,
             expires: None,
             renewal: None,
@@ -155,6 +163,7 @@ fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
     let grant = Grant::new(holder, &principal, Some(expires)).bound_to_team_reading(state);
     Ok(Staff {
         principal,
+        is_maintenance: false,
         device: Some(device),
         expires: Some(expires),
         renewal: Some(renewal),

@@ -73,6 +73,7 @@ impl Grants {
             let (table, digest) = (["key", name.as_str()], text_hash(&key.hash));
             self.add(&table, "key_sha256", [&digest]);
             self.add_rights(&table, &digest, &key.roles, &key.units);
+            self.add(&table, "roles", key.is_maintenance.then(|| format!("{digest}maintenance")));
         }
         for (name, unit) in &center.units {
             self.add(&["unit", name], "reads", &unit.reads);

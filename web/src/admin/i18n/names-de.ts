@@ -81,6 +81,7 @@ export default {
   "=agent": "Agent",
   "=supervisor": "Supervisor",
   "=admin": "Admin",
+  "=maintenance": "Sicherung und Reparatur",
   "=admins": "Admins",
   "=optional": "Niemanden",
   "=all": "Alle",

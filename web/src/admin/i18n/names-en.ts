@@ -81,6 +81,7 @@ export default {
   "=agent": "Agent",
   "=supervisor": "Supervisor",
   "=admin": "Admin",
+  "=maintenance": "Backups and repairs",
   "=admins": "Admins",
   "=optional": "Nobody",
   "=all": "All",

@@ -112,6 +112,7 @@ export default {
     "muss mindestens eine Einheit nennen; die erste ist die Stammeinheit",
   "must list at most {} queues": "darf höchstens {} Teams nennen",
   "must list at least one of agent, supervisor, admin": "muss mindestens eine Rolle nennen",
+  "cannot combine `maintenance` with other roles": "ein Wartungsschlüssel kann keine weitere Rolle haben",
   "cannot combine `bot` with other roles{}": "ein Bot kann keine weitere Rolle haben",
   "must be the provider's https:// URL; http:// is allowed only for localhost":
     "muss die https://-URL des Anbieters sein; http:// ist nur für localhost erlaubt",

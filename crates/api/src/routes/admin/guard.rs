@@ -6,7 +6,7 @@ use axum::response::Response;
 use holdfast_api_types::errors::{Code, Problem};
 
 use crate::policy::request::Origin;
-use crate::policy::{Permission, Staff, permits};
+use crate::policy::{Permission, Staff, permits, permits_maintenance};
 use crate::resource::SharedState;
 
 /// The action in the audit entry of a rejected request.
@@ -24,8 +24,12 @@ const WITH_DRY_RUN: &[&str] = &[
     "/v1/admin/knowledge/import",
 ];
 
-/// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
-/// [`crate::policy::access::guard::enforce`], which authenticates the caller.
+/// The only routes that a key with the role `maintenance` may call.
+const FOR_MAINTENANCE: [&str; 3] =
+    ["GET /v1/admin/store", "POST /v1/admin/store/backup-pause", "POST /v1/admin/store/maintenance"];
+
+/// Middleware that requires an admin for the admin API, or a maintenance key for that key's routes. It must
+/// run inside [`crate::policy::access::guard::enforce`], which authenticates the caller.
 pub async fn require_admin(
     State(state): SharedState,
     request: Request,
@@ -39,8 +43,15 @@ pub async fn require_admin(
     let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
     let route = format!("{} {pattern}", parts.method);
     match parts.extensions.get::<Result<Staff, Code>>() {
-        Some(Ok(caller)) => permits(&state, caller, Permission::Administer)
-            .inspect_err(|_| state.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?,
+        Some(Ok(caller)) => {
+            let permitted = if FOR_MAINTENANCE.contains(&route.as_str()) {
+                permits_maintenance(&state, caller)
+            } else {
+                permits(&state, caller, Permission::Administer)
+            };
+            permitted
+                .inspect_err(|_| state.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?;
+        }
         Some(Err(code)) => {
             state.audit_repeated(&Origin::of(&parts, &state).anonymous(REJECTED_REQUEST).detail(route));
             return Err((*code).into());

@@ -20,6 +20,15 @@ fn a_configuration_of_an_unknown_level_is_rejected() {
 }
 
 #[test]
+fn a_maintenance_key_requires_level_7_and_has_no_other_role() {
+    let with = |roles: &str| format!("{CENTER}[key.k]\nkey_sha256 = \"{:064}\"\nroles = {roles}\n", 0);
+    assert_eq!([level(&with("['admin']")), level(&with("['maintenance']"))], [FLOOR, 7]);
+    let text = with("['admin', 'maintenance']");
+    let errors = parse(&[Source { name: "c.toml", text: &text }]).expect_err("the roles conflict");
+    assert!(errors[0].to_string().contains("cannot combine `maintenance`"), "{errors:?}");
+}
+
+#[test]
 fn files_of_earlier_releases_raise_no_level() {
     assert_eq!(level(include_str!("../../../../../tests/released/format-6/center-2.toml")), FLOOR);
     for asked in 4..=NEWEST {

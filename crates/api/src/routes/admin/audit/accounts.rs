@@ -15,18 +15,28 @@ struct Access<'a> {
     credential: &'a str,
     email: Option<&'a str>,
     roles: &'a [StaffRole],
+    is_maintenance: bool,
     units: &'a [String],
 }
 
 /// By the object of its entries.
 fn accesses(center: &Center) -> BTreeMap<String, Access<'_>> {
     let agents = center.agents.iter().map(|(name, Agent { disabled, password, email, roles, units, .. })| {
-        let access =
-            Access { disabled: *disabled, credential: password, email: email.as_deref(), roles, units };
+        let access = Access {
+            disabled: *disabled,
+            credential: password,
+            email: email.as_deref(),
+            roles,
+            units,
+            is_maintenance: false,
+        };
         (format!("agent:{}", name.0), access)
     });
-    let keys = center.keys.iter().map(|(name, ApiKey { hash, roles, units })| {
-        (format!("key:{name}"), Access { credential: hash, roles, units, ..Access::default() })
+    let keys = center.keys.iter().map(|(name, ApiKey { hash, roles, is_maintenance, units })| {
+        (
+            format!("key:{name}"),
+            Access { credential: hash, roles, is_maintenance: *is_maintenance, units, ..Access::default() },
+        )
     });
     agents.chain(keys).collect()
 }
@@ -45,14 +55,17 @@ fn describe(object: &str, old: Option<Access<'_>>, new: Option<Access<'_>>) -> S
     let credential = if object.starts_with("key:") { "key" } else { "password" };
     let Some(new) = new else { return "deleted".to_owned() };
     let before = old.unwrap_or(Access { credential: new.credential, email: new.email, ..Access::default() });
-    let roles: Vec<_> = new.roles.iter().map(|role| role.name()).collect();
+    let [old_roles, roles] = [before, new].map(|access| {
+        let names = access.roles.iter().map(|role| role.name());
+        names.chain(access.is_maintenance.then_some("maintenance")).collect::<Vec<_>>()
+    });
     let words = [
         old.is_none().then(|| "added".to_owned()),
         (before.disabled != new.disabled)
             .then(|| if new.disabled { "disabled" } else { "enabled" }.to_owned()),
         (before.credential != new.credential).then(|| format!("new {credential}")),
         (before.email != new.email).then(|| "new email address".to_owned()),
-        (before.roles != new.roles).then(|| format!("roles: {}", roles.join(", "))),
+        (old_roles != roles).then(|| format!("roles: {}", roles.join(", "))),
         (before.units != new.units).then(|| format!("units: {}", new.units.join(", "))),
     ];
     words.into_iter().flatten().collect::<Vec<_>>().join("; ")

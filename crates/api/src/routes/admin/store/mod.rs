@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use super::unavailable;
 use crate::auth::token::random_secret;
 use crate::http::Body;
-use crate::policy::{AdminAccess, ApiState, Staff};
+use crate::policy::{AdminAccess, ApiState, MaintenanceAccess, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 
 const DAY: u64 = 86_400_000;
@@ -114,7 +114,10 @@ async fn update(
 
 /// Get the state of restores, signing keys and maintenance
 #[utoipa::path(get, path = "/v1/admin/store", tag = "admin", responses((status = 200, body = StoreReport)))]
-async fn get_store_status(state: SharedState, router: AdminAccess) -> Json<StoreReport> {
+async fn get_store_status(
+    state: SharedState,
+    MaintenanceAccess(router): MaintenanceAccess,
+) -> Json<StoreReport> {
     report(&state, &router)
 }
 
@@ -169,7 +172,7 @@ async fn rotate_keys(
         (status = 422, description = "malformed_field")))]
 async fn pause_for_backup(
     state: SharedState,
-    router: AdminAccess,
+    MaintenanceAccess(router): MaintenanceAccess,
     caller: Staff,
     Body(body): Body<BackupPauseRequest>,
 ) -> Result<Json<StoreReport>, Problem> {
@@ -189,7 +192,7 @@ async fn pause_for_backup(
         (status = 422, description = "malformed_field")))]
 async fn record_maintenance(
     state: SharedState,
-    router: AdminAccess,
+    MaintenanceAccess(router): MaintenanceAccess,
     caller: Staff,
     Body(StoreMaintenance { task }): Body<StoreMaintenance>,
 ) -> Result<Json<StoreReport>, Problem> {

@@ -1,6 +1,6 @@
 //! `[key.NAME]`: an API key.
 
-use super::roles::{StaffRole, roles};
+use super::roles::{KeyRoles, StaffRole};
 use crate::center::reader::Section;
 use crate::center::reader::formats::{List, Reference, TITLE};
 
@@ -10,9 +10,13 @@ pub struct ApiKey {
     /// The SHA-256 of the key in lowercase hexadecimal, as `holdfast hash-key` prints it.
     #[key(TITLE.check(check_hash), name = "key_sha256", required, hidden)]
     pub hash: String,
-    /// What the key may do. No role includes another.
-    #[key(roles(), required)]
+    /// What the key may do. No role includes another. `maintenance` allows only what backups and repairs
+    /// need, cannot be combined with others, and requires storage level 7.
+    #[key(KeyRoles, required, also = is_maintenance)]
     pub roles: Vec<StaffRole>,
+    /// Whether the file gives the role `maintenance`. `roles` is then empty.
+    #[key(skip)]
+    pub is_maintenance: bool,
     /// The units whose conversations and records the key can access.
     #[key(List(Reference("unit")), always)]
     pub units: Vec<String>,

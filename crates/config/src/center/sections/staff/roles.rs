@@ -69,3 +69,43 @@ impl Format for AgentRoles {
         NO_ROLE
     }
 }
+
+/// The roles of an API key, and whether they are just `maintenance`, which grants no [`StaffRole`].
+pub(super) struct KeyRoles;
+
+impl KeyRoles {
+    const WORDS: List<Choice<Option<StaffRole>>> = List(Choice(&[
+        ("agent", Some(StaffRole::Agent)),
+        ("supervisor", Some(StaffRole::Supervisor)),
+        ("admin", Some(StaffRole::Admin)),
+        ("maintenance", None),
+    ]));
+}
+
+impl Format for KeyRoles {
+    type Value = (Vec<StaffRole>, bool);
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
+        match NonEmpty(Self::WORDS, NO_ROLE).then(sorted).read(input)?.as_slice() {
+            [None] => {
+                input.require_level(7);
+                Some((Vec::new(), true))
+            }
+            [None, ..] => input.invalid("cannot combine `maintenance` with other roles"),
+            roles => Some((roles.iter().flatten().copied().collect(), false)),
+        }
+    }
+
+    fn write(&self, (roles, is_maintenance): &Self::Value) -> Written {
+        let words = if *is_maintenance { vec![None] } else { roles.iter().copied().map(Some).collect() };
+        Self::WORDS.write(&words)
+    }
+
+    fn shape(&self) -> Shape {
+        Self::WORDS.shape()
+    }
+
+    fn missing(&self) -> &'static str {
+        NO_ROLE
+    }
+}
