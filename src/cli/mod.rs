@@ -69,6 +69,8 @@ Exit codes:
 pub enum Command {
     /// Create the files of a new contact center, with its first admin.
     Init(admin::init::Init),
+    /// Issue new certificates for the three machines of `init --cluster`.
+    RenewCertificates(admin::init::Renewal),
     /// Run a node, or an edge (a process that serves only customers).
     Serve(Box<Serve>),
     /// Validate configuration files, list the available settings, or print a JSON Schema.
@@ -335,6 +337,7 @@ pub struct Remote {
 pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> ExitCode {
     let done = match command {
         Command::Init(options) => admin::init::run(&options),
+        Command::RenewCertificates(renewal) => renewal.run(),
         Command::Serve(options) => serve::serve(&options, build),
         Command::Config(Config::Check { config, files }) => process::check(config, &files),
         Command::Config(Config::Keys) => process::keys(),

@@ -126,7 +126,7 @@ def admin(machine):
 
 def start_capture(machines):
     first = machines[0]
-    names = ("admin.key", "cluster.secret", "cassandra.password", "drill.password")
+    names = ("admin.key", "maintenance.key", "cluster.secret", "cassandra.password", "drill.password")
     private = {name: first.run(f"cat {first.address}/etc/holdfast/{name}") for name in names}
     return Capture(machines, private | {"password": PASSWORD, "message": TEXT, "any request": " HTTP/1."})
 
@@ -250,6 +250,8 @@ def outages(machines):
             chat.check()
     windows["the package is upgraded"] = time.time()
     upgrade(machines)
+    windows["the certificates are renewed"] = time.time()
+    renew(machines)
     load.send_signal(signal.SIGINT)
     assert load.wait(600) == 0, log.read_text()[-3000:]
     report(log.read_text().splitlines()[-1])
@@ -277,6 +279,19 @@ def upgrade(machines):
         machine.run("apt install -y ./next.deb")
         assert machine.run("systemctl show -P MainPID holdfast") not in (before, "0")
         wait_until_whole([machine])
+
+
+def renew(machines):
+    first = machines[0]
+    issue, install_renewed = blocks("Renew the certificates")
+    first.run(issue)
+    for machine in machines:
+        if machine is not first:
+            first.run(f"scp -r {machine.address} {machine.address}:")
+        before = machine.run("cat /etc/holdfast/peer.pem")
+        machine.run(install_renewed.replace("10.0.0.1", machine.address))
+        assert machine.run("cat /etc/holdfast/peer.pem") != before
+        wait_until_whole(machines)
 
 
 def replace(machines, chats):

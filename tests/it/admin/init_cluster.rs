@@ -1,12 +1,14 @@
 //! `holdfast init --cluster`. `tests/interop/machines` runs its files on three machines.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
+use crate::support::http::http_request;
 use crate::support::node::{Plan, holdfast, run};
 
 const PAGE: &str = include_str!("../../../docs/runbook/three-machines.md");
@@ -30,6 +32,7 @@ async fn each_machine_gets_valid_settings_and_private_keys() {
     let read = |number, name: &str| std::fs::read_to_string(etc(number).join(name)).expect(name);
     for (name, is_shared) in [
         ("holdfast/admin.key", true),
+        ("holdfast/maintenance.key", true),
         ("holdfast/cluster.secret", true),
         ("holdfast/encryption.key", true),
         ("holdfast/holdfast-secrets/accounts-key", true),
@@ -160,4 +163,130 @@ async fn bad_input_names_its_cause_and_writes_nothing() {
         assert!(output.status.code() == Some(2) && error.contains(cause), "{new}: {output:?}");
         assert_eq!(scratch.path().read_dir().expect("listed").count(), 2, "{new}");
     }
+}
+
+#[tokio::test]
+async fn the_timers_key_runs_their_commands_and_no_others() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    assert!(init(scratch.path(), "", "").await.status.success());
+    let etc = scratch.path().join("10.0.0.1/etc");
+    let read = |path: &str| std::fs::read_to_string(etc.join(path)).expect(path);
+    for timer in ["backup", "repair"] {
+        let unit = read(&format!("systemd/system/holdfast-{timer}.service"));
+        assert!(unit.contains(":/etc/holdfast/maintenance.key") && !unit.contains("admin.key"), "{unit}");
+    }
+    let secrets = etc.join("holdfast/holdfast-secrets").display().to_string();
+    let plan = Plan::new().center(&read("holdfast/center.toml"));
+    let node = plan.set("HOLDFAST_SECRETS__DIRECTORY", &secrets).start().await;
+    let key = read("holdfast/maintenance.key");
+    // `store backup begin` makes this request, and then waits ten seconds.
+    let pause = http_request("POST", &format!("{}/v1/admin/store/backup-pause", node.ops()));
+    pause.bearer(key.trim()).json(&serde_json::json!({"expires": "1h"})).send().await.good();
+    for (line, is_permitted) in [
+        ("store status", true),
+        ("store backup end", true),
+        ("store record repair", true),
+        ("store rotate-keys", false),
+        ("export", false),
+    ] {
+        let mut command = holdfast();
+        command.args(line.split(' ')).env("HOLDFAST_OPS_URL", node.ops()).env("HOLDFAST_KEY", key.trim());
+        let output = run(command).await;
+        assert_eq!(output.status.success(), is_permitted, "{line}: {output:?}");
+    }
+}
+
+async fn renew(directory: &Path) -> Output {
+    let mut command = holdfast();
+    command.arg("renew-certificates").arg(directory);
+    run(command).await
+}
+
+/// Runs `openssl` in a directory, and returns its output unless it fails.
+async fn openssl(directory: &Path, arguments: &str) -> Option<Vec<u8>> {
+    let mut command = Command::new("openssl");
+    command.args(arguments.split_whitespace()).current_dir(directory);
+    let output = run(command).await;
+    output.status.success().then_some(output.stdout)
+}
+
+/// The content and mode of every file below a directory.
+fn tree(directory: &Path) -> BTreeMap<PathBuf, (String, u32)> {
+    let mut files = BTreeMap::new();
+    for path in directory.read_dir().expect("listed").map(|entry| entry.expect("listed").path()) {
+        if path.is_dir() {
+            files.extend(tree(&path));
+        } else {
+            let mode = path.metadata().expect("a file").permissions().mode();
+            files.insert(path.clone(), (std::fs::read_to_string(path).expect("text"), mode));
+        }
+    }
+    files
+}
+
+#[tokio::test]
+async fn renewal_replaces_only_the_generated_certificates_under_the_same_ca() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    let root = scratch.path();
+    assert!(init(root, "", "").await.status.success());
+    // An operator's own certificate. Release 0.6.0 also wrote a self-signed one.
+    let own = "req -x509 -newkey ed25519 -nodes -subj /CN=10.0.0.10 -addext subjectAltName=IP:10.0.0.10 \
+               -keyout own.key -out 10.0.0.2/etc/haproxy/holdfast.pem";
+    openssl(root, own).await.expect("created");
+    let before = tree(root);
+    let output = renew(root).await;
+    assert!(output.status.success(), "{output:?}");
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let commands = printed.split("\n\n").find(|part| part.starts_with("cd ")).expect("commands");
+    assert!(PAGE.contains(&format!("```sh\n{commands}\n```")), "{commands}");
+
+    let mut after = tree(root);
+    let mut renewed = Vec::new();
+    for machine in ["10.0.0.1", "10.0.0.2", "10.0.0.3"] {
+        renewed.push((machine, machine, "holdfast/peer.pem", "holdfast/peer.key"));
+        renewed.push((machine, machine, "holdfast-cassandra/server.pem", "holdfast-cassandra/server.pem"));
+        if machine != "10.0.0.2" {
+            renewed.push((machine, "10.0.0.10", "haproxy/holdfast.pem", "haproxy/holdfast.pem"));
+        }
+    }
+    for (machine, address, certificate, key) in renewed {
+        let etc = root.join(machine).join("etc");
+        let verify = format!("verify -trusted holdfast/ca.pem -verify_ip {address} {certificate}");
+        assert!(openssl(&etc, &verify).await.is_some(), "{machine}: {verify}");
+        for (days, is_valid) in [(729, true), (731, false)] {
+            let check = format!("x509 -in {certificate} -checkend {}", days * 86_400);
+            let said = openssl(&etc, &check).await.unwrap_or_default();
+            assert_eq!(said == b"Certificate will not expire\n", is_valid, "{machine}: {check}");
+        }
+        let public = openssl(&etc, &format!("pkey -pubout -in {key}")).await.expect(key);
+        assert_eq!(openssl(&etc, &format!("x509 -noout -pubkey -in {certificate}")).await, Some(public));
+        for path in BTreeSet::from([etc.join(certificate), etc.join(key)]) {
+            let (old, new) = (&before[&path], after.get_mut(&path).expect("it still exists"));
+            assert_ne!(old.0, new.0, "{}", path.display());
+            new.0.clone_from(&old.0);
+        }
+    }
+    assert_eq!(after, before, "nothing else changes");
+}
+
+#[tokio::test]
+async fn renewal_in_an_incomplete_directory_names_the_cause_and_changes_nothing() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    let root = scratch.path();
+    assert!(init(root, "", "").await.status.success());
+    let fails_with = async |cause: &str| {
+        let before = tree(root);
+        let output = renew(root).await;
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && error.contains(cause), "{cause}: {output:?}");
+        assert_eq!(tree(root), before, "{cause}");
+    };
+    std::fs::remove_file(root.join("10.0.0.3/etc/holdfast-cassandra/server.pem")).expect("removed");
+    fails_with("server.pem: No such file").await;
+    std::fs::copy(root.join("10.0.0.1/etc/holdfast/peer.key"), root.join("ca.key")).expect("copied");
+    fails_with("ca.key is not the key of").await;
+    std::fs::remove_dir_all(root.join("10.0.0.3")).expect("removed");
+    fails_with("three machines, but found 2").await;
+    std::fs::remove_file(root.join("ca.key")).expect("removed");
+    fails_with("ca.key: No such file").await;
 }

@@ -47,6 +47,23 @@ impl Files {
     }
 }
 
+/// Replaces existing files. It writes all new ones before it renames any, so a full disk changes nothing.
+pub(super) fn replace(texts: &[(PathBuf, String)], mode: u32) -> anyhow::Result<()> {
+    let mut staged = Files::default();
+    for (path, text) in texts {
+        let new = path.with_added_extension("renewed");
+        // An interrupted attempt may have left it. If it cannot be removed, the write fails.
+        drop(std::fs::remove_file(&new));
+        staged.write(&new, mode, text)?;
+    }
+    for (path, _) in texts {
+        std::fs::rename(path.with_added_extension("renewed"), path)
+            .with_context(|| format!("cannot replace {}; run the command again", path.display()))?;
+    }
+    staged.keep();
+    Ok(())
+}
+
 impl Drop for Files {
     fn drop(&mut self) {
         for path in self.0.iter().rev() {

@@ -1,5 +1,6 @@
 //! `init`: writes the files of a new contact center. It never overwrites a file.
 
+mod certificates;
 mod cluster;
 mod files;
 
@@ -15,6 +16,7 @@ use holdfast_text::{encoding, phone};
 use secrecy::ExposeSecret as _;
 
 use self::cluster::Cluster;
+pub use self::cluster::renewal::Renewal;
 use self::files::{Files, PRIVATE};
 use super::secrets;
 use crate::cli::UsageError;
@@ -90,11 +92,13 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     // The name is checked before the password is typed, with a hash that is never written.
     check(&center_text(&admin, &temporary(0).hash, &key_hash, has_key))?;
     let contacts = contacts_text(phone_region(options)?.as_deref());
-    let center =
+    let mut center =
         center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash, has_key) + &contacts;
+    let maintenance_key = cluster.is_some().then(|| cluster::add_maintenance_key(&mut center)).transpose()?;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
     let mut common = vec![(CENTER_FILE.into(), center), (KEY_FILE.into(), format!("{key}\n"))];
+    common.extend(maintenance_key);
     if options.encrypt {
         common.push((STORE_KEY_FILE.into(), format!("{}\n", Key::generate().to_base64().expose_secret())));
     }

@@ -1,20 +1,30 @@
 //! `init --cluster`: the files of three machines that each run a node, Cassandra, HAProxy and keepalived.
 
+pub(super) mod renewal;
+
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 
 use anyhow::ensure;
 use clap::Args;
-use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair, KeyUsagePurpose};
+use rcgen::{Issuer, KeyPair};
 
+use super::certificates::{authority, issue};
 use super::files::{Files, PRIVATE, PUBLIC};
 use super::{ENCRYPTION_KEY_FILE, SECRET_DIRECTORY, STORE_KEY_FILE, encryption_text, secrets, shell_word};
 use crate::cli::UsageError;
 
 /// A node's directory of settings, below a machine's folder.
 const SETTINGS: &str = "etc/holdfast";
-/// No machine needs it; it signs the certificates of further machines.
+/// No machine needs it; it signs renewed certificates.
 const CA_KEY_FILE: &str = "ca.key";
+/// The lifetime of every certificate except the CA's. They expire together, so the alert on a node's
+/// certificate also covers Cassandra's.
+const CERTIFICATE_DAYS: u32 = 730;
+/// Its path below `etc`.
+const HAPROXY_CERTIFICATE: &str = "haproxy/holdfast.pem";
+/// The API key of the backup and repair timers, which run as the user `cassandra`.
+const MAINTENANCE_KEY_FILE: &str = "maintenance.key";
 /// The folder for the Prometheus server, which is not one of the three machines.
 const PROMETHEUS: &str = "prometheus";
 /// The longest name of a network interface on Linux.
@@ -140,8 +150,7 @@ impl Cluster {
         if encrypt {
             settings += &encryption_text(&Path::new("/").join(SETTINGS).join(STORE_KEY_FILE));
         }
-        let (key, certificate) = issue(self.address, &authority)?;
-        let temporary = certificate + &key;
+        let temporary = haproxy_certificate(self.address, &authority)?;
 
         let mut files = Files::default();
         for (index, machine) in self.machines.into_iter().enumerate() {
@@ -158,12 +167,10 @@ impl Cluster {
             for (path, mode, template) in TEMPLATES {
                 files.write(&etc.join(path), mode, &fill(template, &values))?;
             }
-            let (key, certificate) = issue(machine, &authority)?;
-            files.write(&own.join("peer.key"), PRIVATE, &key)?;
-            files.write(&own.join("peer.pem"), PRIVATE, &certificate)?;
-            let (key, certificate) = issue(machine, &authority)?;
-            files.write(&etc.join("holdfast-cassandra/server.pem"), PRIVATE, &(key + &certificate))?;
-            files.write(&etc.join("haproxy/holdfast.pem"), PRIVATE, &temporary)?;
+            for (path, text) in machine_certificates(machine, &authority)? {
+                files.write(&etc.join(path), PRIVATE, &text)?;
+            }
+            files.write(&etc.join(HAPROXY_CERTIFICATE), PRIVATE, &temporary)?;
             files.write(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
         }
         let prometheus = directory.join(PROMETHEUS);
@@ -209,33 +216,44 @@ impl Cluster {
             "The folders have all keys and passwords. Keep a copy of them and of {CA_KEY_FILE} in a safe"
         );
         println!("place, apart from the backups: a restore on new machines needs them.");
+        println!(
+            "The certificates expire in {CERTIFICATE_DAYS} days. `holdfast renew-certificates` renews them."
+        );
     }
+}
+
+/// Adds a new key for the timers to the configuration, and returns the name and text of its file.
+pub(super) fn add_maintenance_key(center: &mut String) -> anyhow::Result<(PathBuf, String)> {
+    let (key, hash) = secrets::new_key()?;
+    let table = format!(
+        "\n# The API key in {MAINTENANCE_KEY_FILE}, for the backup and repair timers.\n\
+         [key.maintenance]\nkey_sha256 = \"{hash}\"\nroles = [\"maintenance\"]\n"
+    );
+    center.push_str(&table);
+    Ok((MAINTENANCE_KEY_FILE.into(), format!("{key}\n")))
 }
 
 fn fill(template: &str, values: &[(&str, String)]) -> String {
     values.iter().fold(template.to_owned(), |text, (name, value)| text.replace(name, value))
 }
 
-type Authority = CertifiedIssuer<'static, KeyPair>;
-
-fn authority() -> Result<Authority, rcgen::Error> {
-    let mut params = CertificateParams::default();
-    params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
-    params.key_usages = vec![KeyUsagePurpose::KeyCertSign];
-    params.distinguished_name.push(DnType::CommonName, "Holdfast cluster CA");
-    CertifiedIssuer::self_signed(params, KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?)
+/// New keys and certificates for a machine's node and Cassandra server, by their paths below `etc`.
+fn machine_certificates(
+    machine: Ipv4Addr,
+    issuer: &Issuer<'_, KeyPair>,
+) -> anyhow::Result<[(&'static str, String); 3]> {
+    let names = [machine.to_string()];
+    let (node_key, node) = issue(&names, issuer, CERTIFICATE_DAYS)?;
+    let (cassandra_key, cassandra) = issue(&names, issuer, CERTIFICATE_DAYS)?;
+    Ok([
+        ("holdfast/peer.key", node_key),
+        ("holdfast/peer.pem", node),
+        ("holdfast-cassandra/server.pem", cassandra_key + &cassandra),
+    ])
 }
 
-/// The certificates do not expire: all would expire at the same moment, and stop the whole cluster.
-fn subject(address: Ipv4Addr) -> Result<CertificateParams, rcgen::Error> {
-    let mut params = CertificateParams::new([address.to_string()])?;
-    params.distinguished_name.push(DnType::CommonName, address.to_string());
-    params.use_authority_key_identifier_extension = true;
-    Ok(params)
-}
-
-/// A new key and its certificate, in PEM.
-fn issue(address: Ipv4Addr, authority: &Authority) -> Result<(String, String), rcgen::Error> {
-    let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
-    Ok((key.serialize_pem(), subject(address)?.signed_by(&key, authority)?.pem()))
+/// The certificate and key that HAProxy uses until the operator installs their own.
+fn haproxy_certificate(address: Ipv4Addr, issuer: &Issuer<'_, KeyPair>) -> anyhow::Result<String> {
+    let (key, certificate) = issue(&[address.to_string()], issuer, CERTIFICATE_DAYS)?;
+    Ok(certificate + &key)
 }
