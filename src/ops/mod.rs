@@ -187,7 +187,7 @@ fn admin_routes() -> Router<Ops> {
 fn configuration_api() -> (Router<Ops>, OpenApi) {
     let about = "Endpoints of the ops listener for admins to read and change the configuration. This listener \
                  also serves the routes under /v1/admin that the staff API describes.";
-    describe(center::routes().merge(responses::routes()), "admin", about)
+    describe(center::routes().merge(responses::routes()).merge(drill::verdict::routes()), "admin", about)
 }
 
 /// The OpenAPI document of the configuration routes, and of the admin routes that only this listener serves.

@@ -205,6 +205,10 @@ fn copy_metrics(status: &StoreStatus) {
         let seconds = at.unwrap_or_default().0 / 1_000;
         holdfast_metrics::restore().maintained_at.with_label_values(&[task]).set(seconds.cast_signed());
     }
+    for (scenario, verdict) in &status.drills {
+        let pause = verdict.pause_ms.map(|millis| Duration::from_millis(millis.into()));
+        holdfast_metrics::drills().set(scenario, verdict.passed, pause, verdict.finished_at.0 / 1_000);
+    }
 }
 
 /// Replays the logged decisions that need a conversation's owner or the contact directory. Every step is

@@ -15,7 +15,7 @@ const STAFF: [(&str, &str); 4] = [
     ("GET", "/v1/records"),
     ("POST", "/v1/offers/x/accept"),
 ];
-const OPS: [(&str, &str); 8] = [
+const OPS: [(&str, &str); 9] = [
     ("GET", "/metrics"),
     ("GET", "/livez"),
     ("GET", "/readyz"),
@@ -24,6 +24,7 @@ const OPS: [(&str, &str); 8] = [
     ("GET", "/cluster.json"),
     ("POST", "/cluster/drain"),
     ("POST", "/v1/drill"),
+    ("POST", "/v1/drill/verdicts"),
 ];
 
 async fn served_routes(base: &str, routes: &[(&str, &str)]) -> Vec<String> {

@@ -165,6 +165,53 @@ async fn a_chat_in_an_unstaffed_queue_counts_as_live_only_within_opening_hours()
     }
 }
 
+#[tokio::test]
+async fn the_last_verdict_of_each_drill_scenario_survives_a_restart() {
+    let mut node = Node::start().await;
+    for (scenario, result, pause_ms, status) in [
+        ("kill", "failed", json!(900), 204),
+        ("kill", "passed", json!(250), 204),
+        ("freeze", "passed", json!(700), 204),
+        ("freeze", "aborted", json!(null), 204),
+        ("drain", "inconclusive", json!(40), 204),
+        ("drown", "passed", json!(1), 400),
+        ("kill", "excellent", json!(1), 400),
+        ("kill", "failed", json!(-1), 400),
+        ("kill", "failed", json!(u64::MAX), 400),
+    ] {
+        let body = json!({"scenario": scenario, "result": result, "pause_ms": pause_ms});
+        assert_eq!(
+            node.admin("POST", "/v1/drill/verdicts").json(&body).send().await.status,
+            status,
+            "{body}"
+        );
+    }
+    let verdicts = async |node: &Node| -> Vec<String> {
+        let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let lines = text.lines().filter_map(|line| line.strip_prefix("holdfast_drill_"));
+        lines.filter(|line| line.contains("{scenario=")).map(str::to_owned).collect()
+    };
+    let before = verdicts(&node).await;
+    let (times, values) = before.split_at(3);
+    let finished_at = value(&times.join("\n"), "finished_timestamp_seconds{scenario=\"kill\"}");
+    let now = holdfast_runtime::system_clock().0 as f64 / 1e3;
+    assert!((now - finished_at).abs() < PATIENCE.as_secs_f64(), "{times:?}");
+    let expected = [
+        "passed{scenario=\"drain\"} 0",
+        "passed{scenario=\"freeze\"} 0",
+        "passed{scenario=\"kill\"} 1",
+        "pause_seconds{scenario=\"drain\"} 0.04",
+        "pause_seconds{scenario=\"kill\"} 0.25",
+    ];
+    assert_eq!(values, expected);
+
+    node.kill();
+    node.start_again().await;
+    until("the same verdicts", || async { (verdicts(&node).await == before).then_some(()) }).await;
+    let audit = node.admin("GET", "/v1/admin/audit?action=drill").send().await.good();
+    assert!(audit.to_string().contains("verdict of freeze: Aborted"), "{audit}");
+}
+
 /// Acts as a trace collector: accepts one batch of traces, and returns the raw request.
 async fn collect(collector: tokio::net::TcpListener) -> Vec<u8> {
     let (mut stream, _) = collector.accept().await.expect("the exporter must connect");

@@ -22,6 +22,8 @@ const EXEMPT: &[(&str, &str)] = &[
     ("Head 140", "release 0.6.0 ignores it"),
     ("TagPriority", "only a field of level 7 holds it"),
     ("Identified 8", "release 0.6.0 ignores it"),
+    ("StoreStatus 12", "release 0.6.0 ignores it, and only metrics depend on it"),
+    ("DrillVerdict", "only that field holds it"),
     ("EmailTrace", "its partitions are new, so no older release reads it"),
 ];
 

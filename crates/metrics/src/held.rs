@@ -149,7 +149,7 @@ pub struct Process {
     pub config_version: IntGauge,
 }
 
-fn opts(metric: Metric) -> Opts {
+pub(super) fn opts(metric: Metric) -> Opts {
     Opts::new(metric.name, metric.help)
 }
 

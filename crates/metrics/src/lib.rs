@@ -3,10 +3,12 @@
 //! never contain chat text, userdata, a person's name or a token.
 
 mod backlog;
+mod canary;
 mod cassandra;
 mod cluster;
 mod contacts;
 mod copied;
+mod drills;
 mod files;
 mod health;
 mod held;
@@ -24,10 +26,12 @@ mod tests;
 use std::sync::LazyLock;
 
 pub use backlog::BacklogEntry;
+pub use canary::Canary;
 pub use cassandra::Cassandra;
 pub use cluster::Cluster;
 pub use contacts::Contacts;
 pub use copied::Copied;
+pub use drills::Drills;
 pub use files::Files;
 pub use health::Health;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
@@ -51,6 +55,7 @@ struct All {
     store: Store,
     cassandra: Cassandra,
     cluster: Cluster,
+    drills: Drills,
     listeners: Listeners,
     files: Files,
     contacts: Contacts,
@@ -78,6 +83,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         store: Store::register(&registry),
         cassandra: Cassandra::register(&registry),
         cluster: Cluster::register(&registry),
+        drills: Drills::register(&registry),
         listeners: Listeners::register(&registry),
         files: Files::register(&registry),
         contacts: Contacts::register(&registry),
@@ -170,6 +176,12 @@ pub fn cassandra() -> &'static Cassandra {
 #[must_use]
 pub fn cluster() -> &'static Cluster {
     &ALL.cluster
+}
+
+/// The verdicts of drills.
+#[must_use]
+pub fn drills() -> &'static Drills {
+    &ALL.drills
 }
 
 /// The metrics of the listeners.

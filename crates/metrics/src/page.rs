@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::table::{ALL, Kind, PATIENCE, SECONDS};
+use crate::table::{ALL, CANARY, Kind, PATIENCE, SECONDS};
 
 /// The content of `docs/reference/metrics.md`.
 #[must_use]
@@ -14,7 +14,7 @@ pub fn page() -> String {
          This page is generated from `crates/metrics/src/table.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
          | Name | Type | Labels | Unit | Description |\n|---|---|---|---|---|\n",
     );
-    for metric in ALL {
+    for metric in ALL.iter().chain(CANARY) {
         let kind = match metric.kind {
             Kind::Counter => "counter",
             Kind::Gauge => "gauge",

@@ -37,19 +37,31 @@ pub const SECONDS: [f64; 14] =
 pub const PATIENCE: [f64; 11] = [1.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1200.0, 1800.0];
 
 macro_rules! metrics {
-    ($($id:ident = $kind:ident $name:literal [$($label:literal),*] $unit:literal $help:literal;)*) => {
+    ($(#[$doc:meta])* $list:ident: $($id:ident = $kind:ident $name:literal [$($label:literal),*] $unit:literal $help:literal;)*) => {
         $(
             #[doc = $help]
             pub const $id: Metric = Metric {
                 name: $name, kind: Kind::$kind, labels: &[$($label),*], unit: $unit, help: $help,
             };
         )*
-        /// Every metric, in the order of the documentation.
-        pub const ALL: &[Metric] = &[$($id),*];
+        $(#[$doc])*
+        pub const $list: &[Metric] = &[$($id),*];
     };
 }
 
 metrics! {
+    /// The metrics of the continuous canary.
+    CANARY:
+    CANARY_CONVERSATIONS = Counter "holdfast_canary_conversations_total" ["outcome"] "conversations"
+        "Conversations of the continuous canary, by outcome: `ok`, `failed`, `not_set_up` (its service is \
+         missing). Only `holdfast drill --watch` exports it.";
+    CANARY_DELAY = Histogram "holdfast_canary_delay_seconds" [] "seconds"
+        "Duration of the canary's successful conversations. Only `holdfast drill --watch` exports it.";
+}
+
+metrics! {
+    /// Every metric of nodes and edges, in the order of the documentation.
+    ALL:
     REQUESTS = Counter "holdfast_requests_total" ["surface", "outcome"] "requests"
         "Completed requests, by surface and outcome: `ok`, `refused`, `busy` (overload), `unknown` (retry \
          with the same id), `failed`.";
@@ -74,6 +86,13 @@ metrics! {
          (or client gone), `failed`. Only drills set `drill`.";
     DRILL_END = Gauge "holdfast_drill_end_timestamp_seconds" [] "unix time"
         "Time at which the last drill ended. While a drill runs, the time is in the future.";
+    DRILL_PASSED = Gauge "holdfast_drill_passed" ["scenario"] "0 or 1"
+        "1 if the scenario's last drill passed; 0 if it failed, was aborted or was inconclusive.";
+    DRILL_PAUSE = Gauge "holdfast_drill_pause_seconds" ["scenario"] "seconds"
+        "The p99 pause of the affected conversations in the scenario's last drill, or of all if none was \
+         affected. Absent if it was not measured or never ended.";
+    DRILL_FINISHED = Gauge "holdfast_drill_finished_timestamp_seconds" ["scenario"] "unix time"
+        "Time at which the scenario's last drill reported its verdict.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"
         "Sessions loaded in memory.";
     SESSIONS_QUARANTINED = Gauge "holdfast_sessions_quarantined" [] "sessions"

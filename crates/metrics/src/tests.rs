@@ -1,7 +1,7 @@
 //! Tests that every declared metric is exported, and that its name follows the conventions.
 
 use super::*;
-use crate::table::{ALL, Kind};
+use crate::table::{ALL, CANARY, Kind};
 
 #[test]
 fn every_declared_metric_is_scraped() {
@@ -17,6 +17,7 @@ fn every_declared_metric_is_scraped() {
     cluster().voters.with_label_values(&["up"]).set(3);
     shard().queue_waiting.with_label_values(&["support"]).set(2);
     shard().queue_messages.with_label_values(&["support"]).set(1);
+    drills().set("kill", true, Some(std::time::Duration::ZERO), 1);
     shard().knows("support");
     shard().follow_ups.with_label_values(&["demo"]).set(1);
     shard().outside_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
@@ -86,7 +87,7 @@ fn a_backlog_reports_its_size_and_its_oldest_entry() {
 
 #[test]
 fn names_follow_the_conventions() {
-    for metric in ALL {
+    for metric in ALL.iter().chain(CANARY) {
         assert!(metric.name.starts_with("holdfast_"), "{}", metric.name);
         assert_eq!(metric.name.ends_with("_total"), metric.kind == Kind::Counter, "{}", metric.name);
         assert!(metric.help.ends_with('.'), "{}", metric.name);

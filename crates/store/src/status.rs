@@ -1,6 +1,7 @@
-//! The `status` row of the table `config`: the signing keys, the last restore, and when the operator last backed
-//! up and repaired the store. Every node keeps a copy.
+//! The `status` row of the table `config`: the signing keys, the last restore, when the operator last backed up
+//! and repaired the store, and the verdicts of drills. Every node keeps a copy.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
@@ -56,6 +57,20 @@ pub struct StoreStatus {
     /// override the rows and tombstones of lost events.
     #[store(11)]
     pub timestamp_base: Option<Time>,
+    /// The last verdict of each drill scenario. Release 0.6.0 drops them when it changes the row.
+    #[store(12)]
+    pub drills: BTreeMap<String, DrillVerdict>,
+}
+
+/// How a drill's scenario ended. Field 1 is the scenario's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct DrillVerdict {
+    #[store(2)]
+    pub finished_at: Time,
+    #[store(3)]
+    pub passed: bool,
+    #[store(4)]
+    pub pause_ms: Option<u32>,
 }
 
 /// Rule B7: a period in which the tables may be copied in any order.

@@ -28,6 +28,19 @@ groups:
           summary: No Holdfast node is being scraped.
           description: Either no node of {{ or $labels.job "any cluster" }} is running, or Prometheus cannot reach them.
           runbook_url: docs/runbook/alerts.md#holdfastabsent
+      - alert: HoldfastCanaryFailing
+        # No success in a minute; not_set_up is a node's response, so the address works. Unlike increase(), the
+        # offset spans a full minute. The left side needs a recent sample, so that a gap in scraping does not page.
+        expr: |-
+          group by (namespace, job) (
+            sum without (outcome) (last_over_time(holdfast_canary_conversations_total{outcome!="failed"}[55s]))
+            == sum without (outcome) (holdfast_canary_conversations_total{outcome!="failed"} offset 1m)
+          )
+        labels: {severity: critical}
+        annotations:
+          summary: No conversation through the public address has succeeded for a minute.
+          description: The canary of {{ $labels.job }} cannot chat, so customers probably cannot either.
+          runbook_url: docs/runbook/alerts.md#holdfastcanaryfailing
   - name: holdfast-now
     rules:
       - alert: HoldfastNoEdgeReady
@@ -525,6 +538,38 @@ groups:
           summary: The last Cassandra repair is too old.
           description: 'The last repair for {{ $labels.job }} was recorded {{ $value | humanizeDuration }} ago.'
           runbook_url: docs/runbook/alerts.md#holdfastrepairold
+      - alert: HoldfastDrillFailed
+        # It ends after five weeks, because a scenario such as kill-two may be impossible to repeat.
+        expr: |-
+          min by (namespace, job, scenario) (holdfast_drill_passed) == 0
+          and time() - max by (namespace, job, scenario) (holdfast_drill_finished_timestamp_seconds) < 3024000
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A failover drill did not pass.
+          description: The last {{ $labels.scenario }} drill of {{ $labels.job }} failed, was aborted or was inconclusive.
+          runbook_url: docs/runbook/alerts.md#holdfastdrillfailed
+      - alert: HoldfastDrillOverdue
+        expr: time() - max by (namespace, job) (holdfast_drill_finished_timestamp_seconds) > 3024000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The last failover drill is too old.
+          description: 'The last drill of {{ $labels.job }} ended {{ $value | humanizeDuration }} ago.'
+          runbook_url: docs/runbook/alerts.md#holdfastdrilloverdue
+      - alert: HoldfastCanaryFailing
+        # A canary that was scraped within a day is expected to run. Replacing a lost machine's pod takes minutes.
+        expr: |-
+          (
+            group by (namespace, job) (last_over_time(holdfast_canary_conversations_total[1d]))
+            unless on (namespace, job) holdfast_canary_conversations_total
+          ) or group by (namespace, job) (increase(holdfast_canary_conversations_total{outcome="not_set_up"}[2m]) > 0)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The canary holds no conversations.
+          description: The canary of {{ $labels.job }} is down, is not scraped, or needs holdfast drill --set-up.
+          runbook_url: docs/runbook/alerts.md#holdfastcanaryfailing
       - alert: HoldfastReadsRejected
         expr: sum by (namespace, job) (increase(holdfast_cassandra_halved_total[30m])) > 0
         for: 10m

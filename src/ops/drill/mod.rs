@@ -8,6 +8,7 @@ mod halt;
 pub mod store;
 #[cfg(test)]
 mod tests;
+pub(super) mod verdict;
 
 use std::sync::Arc;
 use std::time::Duration;

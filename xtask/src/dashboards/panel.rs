@@ -63,6 +63,8 @@ pub struct Panel {
     pub green: Option<f64>,
     /// Whether a `Number` panel keeps showing its value while no node is scraped.
     pub is_shown_in_outage: bool,
+    /// Whether the panel shows all jobs of the namespace, not only the selected cluster's.
+    pub shows_all_jobs: bool,
     /// Set if this panel has no data in a healthy cluster. The text gives the reason.
     pub quiet: Option<&'static str>,
 }
@@ -84,6 +86,7 @@ const fn panel(
         red: None,
         green: None,
         is_shown_in_outage: false,
+        shows_all_jobs: false,
         quiet: None,
     }
 }
@@ -124,6 +127,11 @@ impl Panel {
         Self { is_shown_in_outage: true, ..self }
     }
 
+    /// For the metrics of a process that may be scraped as a job of its own.
+    pub const fn all_jobs(self) -> Self {
+        Self { shows_all_jobs: true, ..self }
+    }
+
     /// Marks a panel that has no data while the cluster is healthy.
     pub const fn quiet(self, why: &'static str) -> Self {
         Self { quiet: Some(why), ..self }
@@ -134,6 +142,7 @@ impl Panel {
     /// stale number. Such a panel's query therefore also requires a running node, unless `is_shown_in_outage`
     /// is set.
     pub fn expression(&self, query: &str, labels: &str) -> String {
+        let labels = if self.shows_all_jobs { r#"namespace="$namespace""# } else { labels };
         if self.shape == Shape::Number && !self.is_shown_in_outage {
             return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);
         }

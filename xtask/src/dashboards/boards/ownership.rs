@@ -1,6 +1,9 @@
 //! Shard ownership, the phases of takeovers, Raft and heartbeats.
 
-use crate::dashboards::panel::{Board, Row, lines, stack, times};
+use crate::dashboards::panel::{Board, Row, lines, number, stack, times};
+
+const NO_DRILL: &str = "no drill has run";
+const NO_CANARY: &str = "no canary runs";
 
 pub const BOARD: Board = Board {
     name: "ownership",
@@ -62,6 +65,52 @@ pub const BOARD: Board = Board {
                         "{{instance}}",
                     )],
                 ),
+            ],
+        },
+        Row {
+            title: "Drills and canary",
+            panels: &[
+                number(
+                    ("Drill passed", "bool_yes_no"),
+                    "Whether each scenario's last drill passed. An aborted or inconclusive drill did not.",
+                    &[("min by (scenario) (holdfast_drill_passed)", "{{scenario}}")],
+                )
+                .green_from(1.0)
+                .quiet(NO_DRILL),
+                number(
+                    ("Drill pause, p99", "s"),
+                    "The pause of the affected conversations in each scenario's last drill.",
+                    &[("max by (scenario) (holdfast_drill_pause_seconds)", "{{scenario}}")],
+                )
+                .quiet(NO_DRILL),
+                number(
+                    ("Age of the last drill", "s"),
+                    "Time since the last drill of any scenario. After five weeks, a drill is overdue.",
+                    &[("time() - max(holdfast_drill_finished_timestamp_seconds)", "")],
+                )
+                .red_from(3_024_000.0)
+                .quiet(NO_DRILL),
+                lines(
+                    ("Canary success", "percentunit"),
+                    "Share of the conversations through the public address that succeeded in the last five \
+                     minutes, for each canary in this namespace.",
+                    &[(
+                        r#"sum by (job) (rate(holdfast_canary_conversations_total{outcome="ok"}[5m])) / sum by (job) (rate(holdfast_canary_conversations_total[5m]))"#,
+                        "{{job}}",
+                    )],
+                )
+                .all_jobs()
+                .quiet(NO_CANARY),
+                lines(
+                    ("Canary delay, p99", "s"),
+                    "The duration of the canary's successful conversations of the last five minutes.",
+                    &[(
+                        "histogram_quantile(0.99, sum by (le, job) (rate(holdfast_canary_delay_seconds_bucket[5m])))",
+                        "{{job}}",
+                    )],
+                )
+                .all_jobs()
+                .quiet(NO_CANARY),
             ],
         },
         Row {

@@ -5,6 +5,7 @@ mod page;
 mod prose;
 mod subject;
 mod table;
+mod verdicts;
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -19,6 +20,7 @@ use holdfast_drill_analysis::window::{Percentiles, fault_pauses};
 use serde::Serialize;
 use serde_json::{Value, json};
 pub use subject::Subject;
+pub use verdicts::is_scenario;
 
 use super::round::Round;
 use super::scenario::Scenario;
@@ -178,17 +180,20 @@ impl Report {
             || checks(Suite::Operator, &scenario.name()).into_iter().flatten().next().is_none()
     }
 
-    /// Decides the result of the drill. A lost message fails the drill even if a baseline is unhealthy. An
-    /// exceeded limit fails the drill only in a scenario with a healthy baseline.
     fn outcome(&self) -> Outcome {
+        self.outcome_of(&self.scenarios)
+    }
+
+    /// Decides the result of some scenarios. A lost message fails all of them, even if a baseline is
+    /// unhealthy. An exceeded limit fails only a scenario with a healthy baseline.
+    fn outcome_of(&self, scenarios: &[Scenario]) -> Outcome {
         let has_missed =
             |one: &Scenario| self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.holds());
         if self.broken.is_some() {
             Outcome::Aborted
-        } else if !self.verdict.as_ref().is_some_and(Verdict::is_ok) || self.scenarios.iter().any(has_missed)
-        {
+        } else if !self.verdict.as_ref().is_some_and(Verdict::is_ok) || scenarios.iter().any(has_missed) {
             Outcome::Failed
-        } else if self.scenarios.iter().all(|one| self.is_conclusive(*one)) {
+        } else if scenarios.iter().all(|one| self.is_conclusive(*one)) {
             Outcome::Passed
         } else {
             Outcome::Inconclusive
@@ -403,6 +408,31 @@ mod tests {
     fn an_aborted_drill_is_not_reported_as_failed() {
         let report = Report { broken: Some("interrupted".into()), ..report() };
         assert!(table::summary(&report).ends_with("drill: ABORTED\n"));
+    }
+
+    #[test]
+    fn each_scenario_that_began_gets_its_own_verdict() {
+        let results = |report: &Report| -> Vec<Value> {
+            report.verdicts(1).iter().map(|verdict| verdict["result"].clone()).collect()
+        };
+        let mut noop = report().rounds.remove(0);
+        noop.round.scenario = Scenario::Noop;
+        let mut report = report();
+        assert_eq!(report.verdicts(1), [json!({ "scenario": "kill", "result": "passed", "pause_ms": 120 })]);
+        report.scenarios.push(Scenario::Noop);
+        report.rounds.push(noop);
+        report.findings[0].most = 100.0;
+        assert_eq!(results(&report), ["failed", "passed"]);
+        report.rounds[0].impact.baseline = vec![1_762.0];
+        assert_eq!(results(&report), ["inconclusive", "passed"]);
+        report.verdict = Some(Verdict { lost: 1, ..Verdict::default() });
+        assert_eq!(results(&report), ["failed", "failed"]);
+        report.rounds.clear();
+        report.broken = Some("interrupted".into());
+        assert_eq!(
+            report.verdicts(1),
+            [json!({ "scenario": "kill", "result": "aborted", "pause_ms": null })]
+        );
     }
 
     #[test]
