@@ -24,6 +24,7 @@ pub mod cli;
 mod encryption;
 pub mod exit;
 mod file_modes;
+mod kubernetes;
 pub mod lifecycle;
 pub mod listeners;
 pub mod logs;

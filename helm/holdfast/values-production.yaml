@@ -26,3 +26,4 @@ settings:
 
 # Without a schedule, a drill runs only when you start it.
 drill: {enabled: true, secretName: holdfast-drill}
+canary: {enabled: true}

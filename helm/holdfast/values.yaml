@@ -50,6 +50,18 @@ cassandra:
     # Whether a server's certificate must match its address.
     verifyHost: true
 
+# A highly available trial; start from values-demo.yaml. The release runs three Cassandra servers, without
+# repairs or backups, and generates its certificates and an admin's API key.
+trial:
+  enabled: false
+  cassandra:
+    image: docker.io/library/cassandra:5.0
+    heap: 512M
+    persistence: {size: 2Gi, storageClass: ""}
+    resources:
+      requests: {cpu: 250m, memory: 1Gi}
+      limits: {memory: 2Gi}
+
 # One cluster across three sites, with one release in each. See docs/runbook/sites.md.
 site:
   # This release's site, which is also its Cassandra rack. All other values are the same in every site.
@@ -82,8 +94,7 @@ center:
   secretName: ""
   # Use the demo configuration. null: on the embedded store without secretName.
   demo: null
-  # A Secret with the first `password` of the demo's agents. Default: the chart generates one and keeps it,
-  # which Argo CD and `helm template` cannot.
+  # A Secret with the first `password` of the demo's agents. Default: a Job generates one, once.
   passwordSecretName: ""
 
 # Secrets that center.toml references as "file:KEY": bot keys, webhook secrets, SMTP passwords and so on.
@@ -250,7 +261,7 @@ podSecurityContext:
 # Merged into every container's context: no privilege escalation, no capabilities, a read-only root file system.
 containerSecurityContext: {}
 
-# The schema, restore, drill and test pods.
+# The secrets, schema, restore, drill, canary and test pods.
 jobs:
   nodeSelector: {}
   # If empty both here and at the top level, nodes.tolerations applies.
@@ -362,7 +373,8 @@ tls:
   peer:
     # Where certificates come from: "certManager", "secret", or "none" to derive the key from the cluster's secret.
     from: certManager
-    # For "secret": a Secret with ca.crt, tls.crt and tls.key. The README gives the required name.
+    # For "secret": a Secret with ca.crt, tls.crt and tls.key. The README gives the required name. A trial
+    # generates one.
     secretName: ""
     # The same for edges, with a certificate for client authentication only.
     edgeSecretName: ""
@@ -444,7 +456,7 @@ monitoring:
     labels: {grafana_dashboard: "1"}
     annotations: {}
 
-# `helm test` runs conversations through the Services with `holdfast load`.
+# `helm test` runs conversations through the Services with `holdfast load`. In a trial, it also kills a node.
 tests:
   enabled: true
   # Secret with the key `agents`: one sign-in name and password per line. Not needed with a generated password.
@@ -470,8 +482,14 @@ drill:
     existingClaim: ""
     # Older runs are deleted.
     keep: 52
-  # Secret with `key` (an admin's API key) and `password` (of the agents from `holdfast drill --canaries`).
+  # Secret with an admin's API key in `key`; a trial generates one. With a `password`, the drill signs in as
+  # the agents from `holdfast drill --canaries`, instead of adding its own.
   secretName: ""
+
+# A pod that keeps holding conversations through publicUrl, or else the public Service, and exports the
+# results as metrics. It needs drill.secretName.
+canary:
+  enabled: false
 
 # Additional objects, as maps or strings. They are rendered as templates.
 extraObjects: []

@@ -62,6 +62,15 @@ pub fn private_password() -> Option<String> {
     std::env::var("HOLDFAST_DEMO_PASSWORD").ok().filter(|password| !password.is_empty())
 }
 
+/// The demo's configuration. A trial adds an admin's API key, and encrypts authenticator secrets.
+#[must_use]
+pub fn center() -> String {
+    let Ok(hash) = std::env::var("HOLDFAST_DEMO_KEY_SHA256") else { return CENTER.to_owned() };
+    let hash = toml::Value::from(hash);
+    let text = CENTER.replacen("[accounts]\n", "[accounts]\nencryption_key = \"file:accounts-key\"\n", 1);
+    format!("{text}\n[key.admin]\nkey_sha256 = {hash}\nroles = [\"admin\"]\nunits = [\"demo\"]\n")
+}
+
 /// Returns the greeting, which lists the demo's URLs and accounts.
 #[must_use]
 pub fn greeting(addresses: &Addresses) -> String {

@@ -145,6 +145,9 @@ pub enum Command {
     Corpus(CorpusArgs),
     /// Print the version and build target.
     Version,
+    /// Prepare an installation on Kubernetes. Internal: the Helm chart runs this command.
+    #[command(subcommand, hide = true)]
+    Chart(admin::init::chart::Command),
     /// Freeze all threads of a node temporarily. Internal: a node starts this command during a drill.
     #[command(hide = true)]
     Hold {
@@ -367,6 +370,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::HashPassword => secrets::hash_password(),
         Command::HashKey => secrets::hash_key(),
         Command::Version => process::version(),
+        Command::Chart(command) => admin::init::chart::run(&command),
         Command::Hold { node, for_ms } => return freeze(node, for_ms),
         // The tools return their own exit codes. An `Err` means that the tool could not start. Treat that
         // failure as a usage error.

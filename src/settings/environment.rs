@@ -11,7 +11,7 @@ use super::layers::SECRETS;
 
 /// The environment variables, other than settings, that commands and tests read. The names are listed without
 /// the prefix `HOLDFAST_`.
-pub const OTHERS: [&str; 52] = [
+pub const OTHERS: [&str; 53] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -31,6 +31,7 @@ pub const OTHERS: [&str; 52] = [
     "CHAT_KEY",
     "CI_DENY_MINUTES",
     "CONFIG",
+    "DEMO_KEY_SHA256",
     "DEMO_PASSWORD",
     "DRILL_PASSWORD",
     "EMBEDDINGS_KEY",

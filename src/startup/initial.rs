@@ -32,7 +32,7 @@ pub(super) async fn initialize(
     let is_demo = !matches!(initial, Initial::Center(_));
     let (has_inbox, text) = match initial {
         Initial::Center(text) => (false, text),
-        Initial::Demo => (false, Some(demo::CENTER.to_owned())),
+        Initial::Demo => (false, Some(demo::center())),
         Initial::Sample(options) => (options.sample_inbox, sample::center(&options, router, runtime).await?),
     };
     if let Some(text) = text

@@ -28,23 +28,22 @@ fn decision_log(objects: &Objects, of: &str) -> (Value, Value) {
 #[test]
 fn every_demo_gets_a_generated_password() {
     let Some(tools) = tools() else { return };
-    let mut passwords = Vec::new();
+    let mut demos = 0;
     for_each_shape(|shape| {
         let text = tools.manifests("helm4", &chart(), shape).expect("the chart renders");
         assert!(!text.contains(" holdfast-demo"), "{shape:?} has the public password");
         let objects = Objects::read(&text);
         for pod in objects.pods().iter().filter(|pod| has_argument(pod, "--demo")) {
             let from = &variable(pod, "HOLDFAST_DEMO_PASSWORD").expect("a password")["valueFrom"];
-            let secret = objects.one("Secret", from["secretKeyRef"]["name"].as_str().expect("a Secret"));
-            assert_eq!(secret["metadata"]["annotations"]["helm.sh/resource-policy"], "keep");
-            let password = secret["data"]["password"].as_str().expect("a text").to_owned();
-            assert!(password.len() >= 32 && !passwords.contains(&password), "{shape:?}");
-            passwords.push(password);
+            let generates =
+                format!("--password={}", from["secretKeyRef"]["name"].as_str().expect("a Secret"));
+            assert!(objects.pods().iter().any(|job| has_argument(job, &generates)), "{shape:?}");
+            demos += 1;
         }
     });
-    assert!(passwords.len() >= 2);
+    assert!(demos >= 2);
     let own = tools.render(&["--set", "center.passwordSecretName=own"]);
-    assert_eq!(own.of("Secret").count(), 0);
+    assert_eq!(own.of("Job").count() + own.of("Role").count(), 0);
 }
 
 #[test]

@@ -16,4 +16,5 @@ mod search;
 mod shapes;
 mod sites;
 mod traffic;
+mod trial;
 mod upgrades;

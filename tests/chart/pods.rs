@@ -62,8 +62,9 @@ fn every_mount_has_a_volume_and_every_volume_is_mounted() {
             let claimed = claims.iter().filter_map(|claim| claim["metadata"]["name"].as_str());
             let declared: BTreeSet<&str> =
                 each(&pod.spec["volumes"], "name").into_iter().chain(claimed).collect();
+            let containers = list(&pod.spec["initContainers"]).iter().chain([pod.container()]);
             let mounted: BTreeSet<&str> =
-                each(&pod.container()["volumeMounts"], "name").into_iter().collect();
+                containers.flat_map(|container| each(&container["volumeMounts"], "name")).collect();
             assert_eq!(declared, mounted, "{shape:?} {}", pod.of);
         }
     });
@@ -87,7 +88,7 @@ fn the_grace_period_exceeds_the_shutdown_time() {
 fn liveness_requires_only_a_response_from_the_process() {
     for_each_pod(|pod| {
         let container = pod.container();
-        if pod.is_ours() && !container["ports"].is_null() {
+        if pod.is_ours() && !container["ports"].is_null() && container["name"] != "canary" {
             assert_eq!(container["livenessProbe"]["httpGet"]["path"], "/livez", "{}", pod.of);
             assert_eq!(container["startupProbe"]["httpGet"]["path"], "/livez", "{}", pod.of);
             assert_eq!(container["readinessProbe"]["httpGet"]["path"], "/readyz", "{}", pod.of);
@@ -95,15 +96,16 @@ fn liveness_requires_only_a_response_from_the_process() {
     });
 }
 
-/// A compromised pod must not be able to use the Kubernetes API for anything but patching pod status.
+/// A compromised node can only patch pod status, and the Job that generates Secrets cannot read any.
 #[test]
-fn only_cluster_nodes_get_kubernetes_api_access_and_only_to_pod_status() {
+fn only_cluster_nodes_and_the_secrets_job_get_kubernetes_api_access() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         let objects = tools.render(shape);
         for role in objects.of("Role") {
-            let rules =
-                serde_json::json!([{"apiGroups": [""], "resources": ["pods/status"], "verbs": ["patch"]}]);
+            let is_job = role["metadata"]["name"].as_str().is_some_and(|name| name.ends_with("-secrets"));
+            let (resource, verb) = if is_job { ("secrets", "create") } else { ("pods/status", "patch") };
+            let rules = serde_json::json!([{"apiGroups": [""], "resources": [resource], "verbs": [verb]}]);
             assert_eq!(role["rules"], rules, "{shape:?}");
         }
         for pod in objects.pods().iter().filter(|pod| pod.is_ours()) {
@@ -111,7 +113,8 @@ fn only_cluster_nodes_get_kubernetes_api_access_and_only_to_pod_status() {
             let watches_pods = env.iter().any(|set| set["name"] == "HOLDFAST_CLUSTER__PODS");
             let signs_in = env.iter().any(|set| set["name"] == "HOLDFAST_ENCRYPTION__VAULT__ROLE");
             let account = pod.spec["serviceAccountName"].as_str();
-            assert_eq!(account.is_some(), watches_pods || signs_in, "{shape:?} {}", pod.of);
+            let generates = pod.container()["name"] == "secrets";
+            assert_eq!(account.is_some(), watches_pods || signs_in || generates, "{shape:?} {}", pod.of);
             assert!(account.is_none_or(|name| objects.one("ServiceAccount", name).is_object()), "{}", pod.of);
         }
     });

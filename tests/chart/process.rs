@@ -136,6 +136,8 @@ fn every_setting_can_be_set_in_exactly_one_way() {
     // `HOLDFAST_OPS_URL` is not a setting. It supplies the value of a command-line option.
     assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set HOLDFAST_OPS_URL");
     assert!(set_by_chart.remove("HOLDFAST_DEMO_PASSWORD"), "the demo must get its password");
+    assert!(set_by_chart.remove("HOLDFAST_DEMO_KEY_SHA256"), "the trial must get its admin key");
+    assert!(set_by_chart.remove("HOLDFAST_DRILL_PASSWORD"), "a drill must use an existing password");
     // The binary ignores unknown variables, so a misspelled name would go unnoticed.
     let known: BTreeSet<String> = KEYS.iter().map(holdfast::settings::Key::variable).collect();
     assert_eq!(

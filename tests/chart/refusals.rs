@@ -6,7 +6,11 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Invalid overrides to apply on top of `CLUSTER`, each with the expected error.
-const OF_A_CLUSTER: [(&str, &str); 42] = [
+const OF_A_CLUSTER: [(&str, &str); 46] = [
+    ("trial.enabled=true", "it runs its own Cassandra"),
+    ("canary.enabled=true", "drill.secretName is missing"),
+    ("canary.enabled=true,drill.secretName=drill,tls.ops.secretName=ops", "does not support tls.ops"),
+    ("canary.enabled=true,drill.secretName=drill,tls.public.secretName=web", "publicUrl is missing"),
     ("encryption.secretname=key", "secretname"),
     ("encryption.vault.key=chat", "encryption.vault needs url"),
     (

@@ -26,12 +26,7 @@ fn helm_3_and_4_render_the_same_manifests() {
         let [three, four] =
             HELMS.map(|helm| tools.manifests(helm, &chart(), shape).expect("the chart must render"));
         let sorted = |text: &str| {
-            let mut objects = Objects::read(text).0;
-            // A generated password differs each time.
-            for secret in objects.iter_mut().filter(|object| object["kind"] == "Secret") {
-                secret["data"].take();
-            }
-            let mut objects: Vec<String> = objects.iter().map(ToString::to_string).collect();
+            let mut objects: Vec<String> = Objects::read(text).0.iter().map(ToString::to_string).collect();
             objects.sort();
             objects
         };

@@ -144,7 +144,7 @@ impl<'a> Pod<'a> {
 
     /// Whether this is a Holdfast pod.
     pub fn is_ours(&self) -> bool {
-        self.labels["app.kubernetes.io/name"] == "holdfast"
+        self.labels["app.kubernetes.io/name"] == "holdfast" && self.labels["pool"] != "cassandra"
     }
 
     /// The pod's only container.

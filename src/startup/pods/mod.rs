@@ -5,7 +5,6 @@
 mod edges;
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,13 +14,11 @@ use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Incarnation, Map, NodeName, State};
 use holdfast_runtime::Runtime;
-use parking_lot::Mutex;
+use reqwest::Method;
 use serde_json::json;
 
+use crate::kubernetes::Namespace;
 use crate::settings::Settings;
-
-/// The mount point of the service account's credentials.
-const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /// The `reason` and `message` of a pod condition.
 type ConditionReason = (&'static str, &'static str);
@@ -39,7 +36,7 @@ pub(super) fn begin(
     let name = &settings.cluster.name;
     let site = settings.site().map(str::to_owned);
     let release = site.as_ref().map_or_else(|| name.clone(), |site| format!("{name}-{site}"));
-    let pods = Arc::new(Pods { site, ..Pods::here()? });
+    let pods = Arc::new(Pods { namespace: Namespace::here().context("cluster.pods is set")?, site });
     let edges = Arc::new(Edges::of(&release));
     let both = (runtime.clone(), cluster.clone());
     runtime.spawn(Box::pin(pods.clone().watch_nodes(both.clone())));
@@ -49,46 +46,12 @@ pub(super) fn begin(
 
 /// A Kubernetes client that updates pod readiness in one namespace.
 struct Pods {
-    /// The CA bundle and the client built from it. Kubernetes rotates the bundle.
-    client: Mutex<(Vec<u8>, reqwest::Client)>,
-    /// The URL of the namespace's pod collection.
-    pods: String,
-    account: PathBuf,
+    namespace: Namespace,
     /// In a cluster that spans sites, the only site whose pods this API server knows.
     site: Option<String>,
 }
 
 impl Pods {
-    /// Uses the in-cluster configuration.
-    fn here() -> anyhow::Result<Self> {
-        let of = |name: &str| {
-            let value = std::env::var(name).ok().filter(|value| !value.is_empty());
-            value.with_context(|| {
-                format!("cluster.pods is set, but this is not a Kubernetes pod: {name} is missing")
-            })
-        };
-        let host = of("KUBERNETES_SERVICE_HOST")?;
-        let host = if host.contains(':') { format!("[{host}]") } else { host };
-        Self::at(&format!("https://{host}:{}", of("KUBERNETES_SERVICE_PORT")?), ACCOUNT.into())
-    }
-
-    fn at(server: &str, account: PathBuf) -> anyhow::Result<Self> {
-        let read = |name: &str| {
-            let file = account.join(name);
-            std::fs::read(&file)
-                .with_context(|| format!("cluster.pods is set, but {} is missing", file.display()))
-        };
-        let authorities = read("ca.crt")?;
-        let namespace = String::from_utf8(read("namespace")?).context("cannot read the namespace name")?;
-        let client = Mutex::new((authorities.clone(), client(&authorities)?));
-        Ok(Self {
-            client,
-            pods: format!("{server}/api/v1/namespaces/{}/pods", namespace.trim()),
-            account,
-            site: None,
-        })
-    }
-
     /// Whether this node marks failed pods as not ready. The leader does so, except in a cluster that spans
     /// sites, where the oldest active node of each site does.
     fn is_responsible(&self, cluster: &Cluster) -> bool {
@@ -96,17 +59,6 @@ impl Pods {
             Some(site) => oldest_in(&cluster.map().map, site) == Some(cluster.name()),
             None => cluster.status().leads,
         }
-    }
-
-    /// A client that trusts the current CA bundle.
-    async fn client(&self) -> anyhow::Result<reqwest::Client> {
-        let authorities =
-            tokio::fs::read(self.account.join("ca.crt")).await.context("cannot read the CA certificates")?;
-        let mut known = self.client.lock();
-        if known.0 != authorities {
-            *known = (authorities.clone(), client(&authorities)?);
-        }
-        Ok(known.1.clone())
     }
 
     /// Reports evicted nodes after each map change.
@@ -185,32 +137,19 @@ impl Pods {
 
     /// Marks a pod as not ready. A deleted pod counts as success.
     async fn unready(&self, pod: &str, (reason, message): ConditionReason, now: u64) -> anyhow::Result<()> {
-        // Reread the token, because Kubernetes rotates it.
-        let token = tokio::fs::read_to_string(self.account.join("token"))
-            .await
-            .context("cannot read the service account token")?;
         let at = jiff::Timestamp::from_millisecond(i64::try_from(now)?)?;
         let condition = json!({
             "type": "Ready", "status": "False", "lastTransitionTime": format!("{at:.0}"),
             "reason": reason, "message": message,
         });
         let patch = json!({"status": {"conditions": [condition]}}).to_string();
-        let ask = self.client().await?.patch(format!("{}/{pod}/status", self.pods)).bearer_auth(token.trim());
+        let ask = self.namespace.request(Method::PATCH, &format!("pods/{pod}/status")).await?;
         let ask = ask.header("content-type", "application/strategic-merge-patch+json").body(patch);
         let status = ask.send().await?.status();
         let is_done = status.is_success() || status == reqwest::StatusCode::NOT_FOUND;
         ensure!(is_done, "the Kubernetes API server returned {status}");
         Ok(())
     }
-}
-
-fn client(authorities: &[u8]) -> anyhow::Result<reqwest::Client> {
-    let client = reqwest::Client::builder()
-        // The API server is inside the cluster, so ignore HTTPS_PROXY.
-        .no_proxy()
-        .tls_certs_only(reqwest::Certificate::from_pem_bundle(authorities)?)
-        .timeout(Duration::from_millis(limits::KUBERNETES_WITHIN));
-    Ok(client.build()?)
 }
 
 /// Among the site's active nodes, the one with the oldest incarnation.
@@ -232,6 +171,7 @@ fn due(map: &Map, reported: &BTreeSet<Incarnation>) -> Vec<(NodeName, Incarnatio
 mod tests {
     use axum::http::{HeaderMap, StatusCode, Uri};
     use holdfast_cluster::ownership::{Command, Reason};
+    use parking_lot::Mutex;
 
     use super::super::maps::IndexedMap;
     use super::*;
@@ -283,7 +223,9 @@ mod tests {
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
         let server = format!("http://{}", socket.local_addr().expect("the socket should be bound"));
         tokio::spawn(async move { axum::serve(socket, axum::Router::new().fallback(serve)).await });
-        let pods = Pods::at(&server, folder.path().into()).expect("the account files should be valid");
+        let namespace =
+            Namespace::at(&server, folder.path().into()).expect("the account files should be valid");
+        let pods = Pods { namespace, site: None };
         pods.unready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
         let (uri, headers, body) = requests.lock().pop().expect("a request was received");
         assert_eq!(uri, "/api/v1/namespaces/chat/pods/holdfast-1/status");
@@ -322,7 +264,9 @@ mod tests {
         let (server, new) = secured(folder.path()).await;
         ["namespace", "token"].into_iter().for_each(|file| write(file, "x"));
         write("ca.crt", &old);
-        let pods = Pods::at(&server, folder.path().into()).expect("the account files should be valid");
+        let namespace =
+            Namespace::at(&server, folder.path().into()).expect("the account files should be valid");
+        let pods = Pods { namespace, site: None };
         pods.unready("holdfast-1", DEPOSED, 0).await.expect_err("the old CA should not verify the server");
         write("ca.crt", &new);
         pods.unready("holdfast-1", DEPOSED, 0).await.expect("the pod is marked as not ready");

@@ -1,4 +1,4 @@
-//! `HOLDFAST_DEMO_PASSWORD`, with which the Helm chart starts the demo.
+//! `HOLDFAST_DEMO_PASSWORD` and `HOLDFAST_DEMO_KEY_SHA256`, with which the Helm chart starts the demo.
 
 use std::path::Path;
 
@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::support::agent::PASSWORD;
 use crate::support::http::http_request;
-use crate::support::node::holdfast;
+use crate::support::node::{holdfast, run};
 use crate::support::wait::until;
 
 const PRIVATE: &str = "a generated password";
@@ -39,4 +39,25 @@ async fn a_private_password_replaces_the_public_one_in_a_new_and_in_a_used_store
     let used = folder.path().join("used");
     assert_eq!(signs_in(&used, None).await, [true, false]);
     assert_eq!(signs_in(&used, Some(PRIVATE)).await, [false, true]);
+}
+
+#[tokio::test]
+async fn a_trial_has_an_admin_key_and_a_key_for_authenticator_secrets() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let (data, secrets) = (folder.path().join("data"), folder.path().join("secrets"));
+    std::fs::create_dir(&secrets).expect("created");
+    std::fs::write(secrets.join("accounts-key"), "0123456789abcdef".repeat(4)).expect("written");
+    let printed = holdfast().arg("hash-key").output().expect("the command must start").stdout;
+    let printed = String::from_utf8(printed).expect("text");
+    let (key, hash) = printed.trim().split_once('\n').expect("a key and its hash");
+    let mut command = holdfast();
+    command.args(["serve", "--demo", "--data"]).arg(&data).env("HOLDFAST_SECRETS__DIRECTORY", &secrets);
+    command.env("HOLDFAST_DEMO_PASSWORD", PRIVATE).env("HOLDFAST_DEMO_KEY_SHA256", hash);
+    let mut node = Node::new(command, data.with_extension("log"));
+    node.spawn().expect("the node must start");
+    let ops = until("the node to be ready", || std::future::ready(addresses::read(&data))).await.ops;
+    let mut export = holdfast();
+    export.arg("export").env("HOLDFAST_OPS_URL", ops).env("HOLDFAST_KEY", key);
+    let output = run(export).await;
+    assert!(String::from_utf8_lossy(&output.stdout).contains("file:accounts-key"), "{output:?}");
 }

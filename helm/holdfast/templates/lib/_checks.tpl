@@ -12,10 +12,11 @@
 {{- $found = append $found "cassandra.contactPoints is set, but store is embedded. Set store to cassandra, or remove the contact points." -}}
 {{- end -}}
 {{- else -}}
-{{- if not .Values.cassandra.contactPoints -}}
+{{- $cassandra := include "holdfast.cassandra" . | fromJson -}}
+{{- if not $cassandra.contactPoints -}}
 {{- $found = append $found "cassandra.contactPoints is missing: list the initial servers, for example {demo-dc1-service}." -}}
 {{- end -}}
-{{- if not .Values.cassandra.datacenter -}}
+{{- if not $cassandra.datacenter -}}
 {{- $found = append $found "cassandra.datacenter is missing: `nodetool status` shows its name." -}}
 {{- end -}}
 {{- if not (or .Values.center.secretName (include "holdfast.demo" .)) -}}
@@ -40,13 +41,21 @@
 {{- if eq .Values.store "embedded" -}}
 {{- $found = append $found "drill: failover requires several nodes. Set store to cassandra." -}}
 {{- end -}}
-{{- if not .Values.drill.secretName -}}
-{{- $found = append $found "drill.secretName is missing: kubectl create secret generic holdfast-drill --from-literal=key=$HOLDFAST_KEY --from-literal=password=$HOLDFAST_DRILL_PASSWORD" -}}
-{{- end -}}
 {{- range $door := list "public" "staff" "ops" -}}
 {{- if include "holdfast.doorSecret" (dict "root" $ "door" $door) -}}
 {{- $found = append $found (printf "drill: the CronJob does not support TLS, and tls.%s is enabled. Run holdfast drill yourself, with --url and --staff-url." $door) -}}
 {{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if and (or .Values.drill.enabled (include "holdfast.canary.setsUp" .)) (not (include "holdfast.drillSecret" .)) -}}
+{{- $found = append $found "drill.secretName is missing: drills and the canary need an admin's API key. Run: kubectl create secret generic holdfast-drill --from-literal=key=$HOLDFAST_KEY" -}}
+{{- end -}}
+{{- if (.Values.canary).enabled -}}
+{{- if and (include "holdfast.canary.setsUp" .) (include "holdfast.doorSecret" (dict "root" . "door" "ops")) -}}
+{{- $found = append $found "canary: its setup does not support tls.ops. Disable it, and run holdfast drill --watch yourself." -}}
+{{- end -}}
+{{- if and (not .Values.publicUrl) (include "holdfast.doorSecret" (dict "root" . "door" "public")) -}}
+{{- $found = append $found "publicUrl is missing: with tls.public, the canary needs the URL that the certificate names." -}}
 {{- end -}}
 {{- end -}}
 {{- $majority := add (div (int .Values.nodes.votes) 2) 1 -}}
@@ -91,6 +100,7 @@ only if `nodes.requireQuorum` is set.
 {{- $found = concat $found (include "holdfast.checks.files" . | fromYamlArray) -}}
 {{- $found = concat $found (include "holdfast.checks.tls" . | fromYamlArray) -}}
 {{- $found = concat $found (include "holdfast.checks.site" . | fromYamlArray) -}}
+{{- $found = concat $found (include "holdfast.checks.trial" . | fromYamlArray) -}}
 {{- if $found -}}
 {{- fail (printf "\n\n  - %s\n" (join "\n  - " $found)) -}}
 {{- end -}}
@@ -176,7 +186,7 @@ kind that the Kubernetes cluster lacks.
 {{- $found = append $found "tls.peer.edgeSecretName is missing: edges need a certificate for client authentication only." -}}
 {{- end -}}
 {{- end -}}
-{{- if and (eq $peer.from "secret") (not $peer.secretName) -}}
+{{- if and (eq $peer.from "secret") (not $peer.secretName) (not (.Values.trial).enabled) -}}
 {{- $found = append $found "tls.peer.secretName is missing: a Secret with ca.crt, tls.crt and tls.key." -}}
 {{- end -}}
 {{- $made := false -}}

@@ -65,7 +65,7 @@ settings to omit for this role.
 
 {{/* The connection to Apache Cassandra. The Secret `secretName` holds the user name and password. */}}
 {{- define "holdfast.env.cassandra" -}}
-{{- $cassandra := .root.Values.cassandra -}}
+{{- $cassandra := include "holdfast.cassandra" .root | fromJson -}}
 {{- include "holdfast.env" (list "store.cassandra.contact_points" (join "," $cassandra.contactPoints)) -}}
 {{- include "holdfast.env" (list "store.cassandra.datacenter" $cassandra.datacenter) -}}
 {{- include "holdfast.env" (list "store.cassandra.keyspace" $cassandra.keyspace) -}}
@@ -81,6 +81,11 @@ settings to omit for this role.
 {{- include "holdfast.env" (list "store.cassandra.tls_certificate" "/etc/holdfast/cassandra-tls/tls.crt") -}}
 {{- include "holdfast.env" (list "store.cassandra.tls_key" "/etc/holdfast/cassandra-tls/tls.key") -}}
 {{- end -}}
+{{- end -}}
+{{- /* A demo serves no customers, so it accepts a Cassandra with default settings. */ -}}
+{{- $isSet := hasKey (((.root.Values.settings).store).cassandra | default dict) "allow_unsynced_commitlog" -}}
+{{- if and (include "holdfast.demo" .root) (not (.root.Values.trial).enabled) (not $isSet) -}}
+{{- include "holdfast.env" (list "store.cassandra.allow_unsynced_commitlog" true) -}}
 {{- end -}}
 {{- end }}
 

@@ -127,8 +127,8 @@ readinessProbe:
 {{- end }}
 
 {{/*
-The volume mounts for secrets. The argument maps each folder under /etc/holdfast to the name of a Secret, or
-to the `audience` of a service account token.
+The volume mounts for secrets. The argument maps each folder under /etc/holdfast to the name of a Secret, to a
+list of them, or to the `audience` of a service account token.
 */}}
 {{- define "holdfast.mounts" -}}
 {{- range $folder, $secret := . -}}
@@ -144,6 +144,13 @@ to the `audience` of a service account token.
     defaultMode: 0440
     sources:
       - serviceAccountToken: {path: token, audience: {{ quote $secret.audience }}, expirationSeconds: 3600}
+  {{- else if kindIs "slice" $secret }}
+  projected:
+    defaultMode: 0440
+    sources:
+      {{- range $secret }}
+      - secret: {name: {{ quote . }}}
+      {{- end }}
   {{- else }}
   secret: {secretName: {{ quote $secret }}, defaultMode: 0440}
   {{- end }}
@@ -168,6 +175,21 @@ edge: {{ $root.Values.edges.secretName }}
 {{- if and (eq .Values.store "cassandra") .Values.nodes.dropDeposed }}true{{ end -}}
 {{- end }}
 
+{{- define "holdfast.token.mount" -}}
+- {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+{{- end }}
+
+{{/* The token that Kubernetes would automount, for one pod only. */}}
+{{- define "holdfast.token.volume" -}}
+- name: account
+  projected:
+    defaultMode: 0440
+    sources:
+      - serviceAccountToken: {path: token, expirationSeconds: 3607}
+      - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+      - downwardAPI: {items: [{path: namespace, fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}]}
+{{- end }}
+
 {{/* The ServiceAccount of nodes, or nothing if the nodes need no account. */}}
 {{- define "holdfast.account" -}}
 {{- if (.Values.serviceAccount).name -}}
@@ -182,7 +204,7 @@ edge: {{ $root.Values.edges.secretName }}
 {{- with .secretName }}
 cassandra: {{ . }}
 {{- end -}}
-{{- with .root.Values.cassandra.tls.secretName }}
+{{- with (include "holdfast.cassandra" .root | fromJson).tls.secretName }}
 cassandra-tls: {{ . }}
 {{- end -}}
 {{- end }}

@@ -20,6 +20,7 @@
 {{- $folders = merge $folders (include "holdfast.folders.encryption" . | fromYaml) }}
 {{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
+{{- if include "holdfast.trialKey" . }}{{ $_ := set $folders "secrets" (list (printf "%s-accounts" $name) $folders.secrets | compact) }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
 {{- $hasIndexVolume := and (eq $pool "nodes") ((.Values.search).persistence).enabled }}
 {{- $outbound := dict "root" . "extra" .Values }}
@@ -77,6 +78,10 @@ spec:
             - name: HOLDFAST_DEMO_PASSWORD
               valueFrom: {secretKeyRef: {name: {{ include "holdfast.demoSecret" . | quote }}, key: password}}
             {{- end }}
+            {{- with include "holdfast.trialKey" . }}
+            - name: HOLDFAST_DEMO_KEY_SHA256
+              valueFrom: {secretKeyRef: {name: {{ quote . }}, key: sha256}}
+            {{- end }}
             {{- if .Values.files.secretName }}
             {{- include "holdfast.env" (list "files.key_file" "/etc/holdfast/files/key") | trim | nindent 12 }}
             {{- end }}
@@ -103,7 +108,7 @@ spec:
             {{- with .Values.publicUrl }}
             {{- include "holdfast.env" (list "messaging.public_url" .) | trim | nindent 12 }}
             {{- end }}
-            {{- if (.Values.secrets).secretName }}
+            {{- if $folders.secrets }}
             {{- include "holdfast.env" (list "secrets.directory" "/etc/holdfast/secrets") | trim | nindent 12 }}
             {{- end }}
             {{- if $isCluster }}
@@ -126,7 +131,7 @@ spec:
             - {name: search, mountPath: /var/lib/holdfast-search}
             {{- end }}
             {{- if include "holdfast.dropsPods" . }}
-            - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+            {{- include "holdfast.token.mount" . | nindent 12 }}
             {{- end }}
             {{- with include "holdfast.mounts" $folders | trim }}{{ . | nindent 12 }}{{ end }}
             {{- if .Values.files.existingClaim }}
@@ -140,14 +145,7 @@ spec:
       {{- if or $folders $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (include "holdfast.decisionLog.volume" .) (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
       volumes:
         {{- if include "holdfast.dropsPods" . }}
-        # The token that Kubernetes would automount, for this pod only.
-        - name: account
-          projected:
-            defaultMode: 0440
-            sources:
-              - serviceAccountToken: {path: token, expirationSeconds: 3607}
-              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
-              - downwardAPI: {items: [{path: namespace, fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}]}
+        {{- include "holdfast.token.volume" . | nindent 8 }}
         {{- end }}
         {{- if not $values.persistence.enabled }}
         - name: data

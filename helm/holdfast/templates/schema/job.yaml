@@ -3,6 +3,7 @@ Creates and upgrades the tables while nodes of the previous release still serve.
 of this release.
 */}}
 {{- if and (eq .Values.store "cassandra") .Values.schema.enabled }}
+{{- $cassandra := include "holdfast.cassandra" . | fromJson }}
 {{- $secret := .Values.schema.secretName | default .Values.cassandra.secretName }}
 {{- $folders := include "holdfast.folders.cassandra" (dict "root" . "secretName" $secret) | fromYaml }}
 {{- $folders = merge $folders (include "holdfast.folders.encryption" . | fromYaml) }}
@@ -14,7 +15,7 @@ of this release.
 {{- end }}
 {{- $hasRole := ((.Values.encryption).vault).role }}
 {{- $account := (.Values.serviceAccount).name | default (printf "%s-schema" (include "holdfast.name" .)) }}
-{{- $does := printf "%s %s %s" (include "holdfast.image" .) .Values.cassandra.replication $env }}
+{{- $does := printf "%s %s %s" (include "holdfast.image" .) $cassandra.replication $env }}
 {{- /* Default pod settings add nothing to the name, so that it is the same as in earlier releases. */}}
 {{- $security := include "holdfast.podSecurity" . | fromYaml }}
 {{- if deepEqual $security (include "holdfast.podSecurity.default" . | fromYaml) }}{{ $security = dict }}{{ end }}
@@ -55,13 +56,18 @@ spec:
       serviceAccountName: {{ $account }}
       {{- end }}
       restartPolicy: OnFailure
+      {{- if (.Values.trial).enabled }}
+      {{- $servers := list }}
+      {{- range $cassandra.contactPoints }}{{ $servers = append $servers (print . ":9042") }}{{ end }}
+      initContainers: {{- include "holdfast.wait" (list . $servers) | nindent 8 }}
+      {{- end }}
       containers:
         - name: schema
           {{- include "holdfast.container" . | nindent 10 }}
           args:
             - schema
             - apply
-            {{- with .Values.cassandra.replication }}
+            {{- with $cassandra.replication }}
             - --replication={{ . }}
             {{- end }}
           env:

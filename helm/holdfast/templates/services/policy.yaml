@@ -1,7 +1,9 @@
 {{- if .Values.networkPolicy.enabled }}
-{{- $egress := .Values.networkPolicy.egress | default dict }}
-{{- range $component, $doors := dict "node" (list "public" "staff" "ops") "edge" (list "public" "ops") }}
-{{- if or (eq $component "node") $.Values.edges.enabled }}
+{{- $canary := dict "podSelector" (dict "matchLabels" (include "holdfast.podSelector" (dict "root" . "pool" "jobs" "component" "canary") | fromYaml)) }}
+{{- $exists := dict "node" true "edge" .Values.edges.enabled "canary" (.Values.canary).enabled }}
+{{- range $component, $doors := dict "node" (list "public" "staff" "ops") "edge" (list "public" "ops") "canary" (list "ops") }}
+{{- $egress := and (ne $component "canary") $.Values.networkPolicy.egress | default dict }}
+{{- if get $exists $component }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -17,10 +19,10 @@ spec:
       app.kubernetes.io/component: {{ $component }}
   policyTypes: [Ingress{{ if $egress.enabled }}, Egress{{ end }}]
   ingress:
-    {{- range $doors }}
+    {{- range $door := $doors }}
     - ports: [{port: {{ . }}}]
       {{- with index $.Values.networkPolicy . }}
-      from: {{- toYaml . | nindent 8 }}
+      from: {{- and $exists.canary (ne $door "staff") | empty | ternary . (append . $canary) | toYaml | nindent 8 }}
       {{- end }}
     {{- end }}
     {{- if eq $component "node" }}

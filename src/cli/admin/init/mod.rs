@@ -1,6 +1,7 @@
 //! `init`: writes the files of a new contact center. It never overwrites a file.
 
 mod certificates;
+pub mod chart;
 mod cluster;
 mod files;
 
