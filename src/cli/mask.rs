@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
+use holdfast_base::types::synthetic;
 use holdfast_config::center::{Center, Service, meant};
 use holdfast_runtime::SystemRuntime;
 use holdfast_text::encoding;
@@ -99,7 +100,8 @@ fn masks(options: &Test) -> anyhow::Result<Masks> {
 }
 
 fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, UsageError> {
-    let known: Vec<&str> = center.services.keys().map(String::as_str).collect();
+    let real = center.services.iter().filter(|(_, service)| !synthetic::is_name(&service.unit));
+    let known: Vec<&str> = real.map(|(name, _)| name.as_str()).collect();
     let available = format!("services: {}", known.join(", "));
     match (named, &known[..]) {
         (Some(name), _) => meant(&center.services, name).map(|(_, service)| service).ok_or_else(|| {

@@ -61,8 +61,8 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
         outbound.mcp_tools(server).await.with_context(|| format!("cannot list the tools of `{name}`"))
     })?;
     // Which of several units may use a tool is the reviewer's decision.
-    let units: Vec<&str> =
-        center.units.keys().map(String::as_str).filter(|_| center.units.len() == 1).collect();
+    let all = center.real_units();
+    let units: Vec<&str> = all.iter().map(String::as_str).filter(|_| all.len() == 1).collect();
     let mut taken =
         center.actions.keys().cloned().chain(["unknown".into(), "search_articles".into()]).collect();
     println!(

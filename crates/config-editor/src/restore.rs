@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use holdfast_base::limits::PROBLEMS_MAX;
+use holdfast_base::types::synthetic;
 use holdfast_config::center::{self, Origin};
 use serde_json::Value;
 
@@ -149,6 +150,7 @@ impl Overwrite {
         let mut lost = deltas(&self.start.outline.values, &self.console.outline.values);
         lost.retain(|delta| {
             values::get(&self.file.outline.values, &delta.path()) != delta.to
+                && !synthetic::is_entry(delta.section, delta.name)
                 && changed.contains(&entry_path(delta.section, delta.name).join("."))
         });
         lost

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+use holdfast_base::types::synthetic;
 use holdfast_config::center::level::{self, Requirement};
 use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
 use holdfast_text::matching::search_key;
@@ -142,20 +143,24 @@ impl Snapshot {
     /// All sections, in the order of the reference.
     #[must_use]
     pub fn sections(&self) -> Vec<SectionSummary> {
-        let summary =
-            |(name, kind)| SectionSummary { name, kind, count: entries(&self.outline.values, name).len() };
+        let summary = |(name, kind)| {
+            let all = entries(&self.outline.values, name);
+            let count = all.iter().filter(|(entry, _)| !self.is_synthetic(name, entry)).count();
+            SectionSummary { name, kind, count }
+        };
         sections().map(summary).collect()
     }
 
     /// Up to `limit` entries after the name `after` that contain every word of `query`. `None` if there is no
-    /// such section.
+    /// such section. An entry for test conversations is found only by its name.
     #[must_use]
     pub fn search(&self, section: &str, query: &str, after: Option<&str>, limit: usize) -> Option<EntryPage> {
         let all = self.words.get_or_init(|| self.index()).get(section)?;
-        let query = search_key(query);
+        let (typed, query) = (query, search_key(query));
         let found: Vec<&String> = all
             .iter()
             .filter(|(_, words)| query.split(' ').all(|word| words.contains(word)))
+            .filter(|(name, _)| name == typed || !self.is_synthetic(section, name))
             .map(|(name, _)| name)
             .collect();
         let rest = &found[after.map_or(0, |after| found.partition_point(|name| name.as_str() <= after))..];
@@ -163,6 +168,12 @@ impl Snapshot {
             rest.iter().take(limit).filter_map(|name| self.visible(section, name)).collect();
         let cursor = entries.last().filter(|_| rest.len() > limit).map(|entry| entry.name.clone());
         Some(EntryPage { total: found.len(), entries, cursor, built_in: center::built_in(section).collect() })
+    }
+
+    /// A shop's own queue or service may be named `drill`.
+    fn is_synthetic(&self, section: &str, name: &str) -> bool {
+        synthetic::is_entry(section, name)
+            && self.outline.values[section][name]["unit"].as_str().is_none_or(|unit| unit == name)
     }
 
     fn index(&self) -> BTreeMap<&'static str, Vec<(String, String)>> {

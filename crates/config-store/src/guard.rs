@@ -133,9 +133,15 @@ async fn restored_access(
     }
     let (active, new) = (centers.declared(), new.clone());
     let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
-    let mut gained =
-        parse_off_thread(store.1, bytes, move || new.grants_beyond(&active)).await.ok_or_else(stopping)?;
-    gained.retain(|grant| !is_synthetic(&grant.path()));
+    let compare = move || {
+        let mut gained = new.grants_beyond(&active);
+        // Each drill replaces its agents' password, so an exported file has an older one.
+        gained.retain(
+            |grant| !matches!(&grant.table[..], [kind, name] if kind == "agent" && new.is_drill_agent(name)),
+        );
+        gained
+    };
+    let gained = parse_off_thread(store.1, bytes, compare).await.ok_or_else(stopping)?;
     if !gained.is_empty() {
         versions::load_former(store, centers, &Wanted::AllAgents).await?;
     }

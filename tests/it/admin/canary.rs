@@ -67,12 +67,18 @@ async fn config(node: &Node) -> Answer {
 async fn the_set_up_adds_its_tables_once_and_never_blocks_the_operators_files() {
     let mut node = Node::start().await;
     let before = config(&node).await;
+    let listed = async |node: &Node| {
+        let page = node.admin("GET", "/v1/admin/config/service").send().await.good();
+        (page["total"].clone(), page["entries"].clone())
+    };
+    let services = listed(&node).await;
     let plan = node.command_line(&["drill", "--set-up", "--plan"]).await;
     assert_eq!(config(&node).await.tag, before.tag);
     tokio::join!(set_up(&node), set_up(&node));
     set_up(&node).await;
     let after = config(&node).await;
     assert_eq!(after.tag, "2");
+    assert_eq!(listed(&node).await, services, "the console's lists and choices omit the canary");
     assert!(before.text.lines().all(|line| after.text.contains(line)) && after.text.contains(UNIT));
 
     // A changed file drops the tables, and the node still starts.

@@ -86,7 +86,6 @@ fn a_browser_sends_its_token_as_a_websocket_subprotocol() {
 #[test]
 fn an_api_key_is_found_by_its_hash_only() {
     let hash = keys::hex(aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, b"hk_secret").as_ref());
-    #[expect(clippy::needless_update, reason = "a new key must not break this test")]
     let key =
         ApiKey { hash, roles: vec![StaffRole::Supervisor], units: vec!["north".into()], ..ApiKey::default() };
     let center = Center { keys: BTreeMap::from([("crm".into(), key)]), ..Center::default() };

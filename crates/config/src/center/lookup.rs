@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use holdfast_base::types::AgentId;
+use holdfast_base::types::{AgentId, synthetic};
 use holdfast_text::masking::{self, Masks};
 use holdfast_text::normalize::fold;
 
@@ -188,6 +188,22 @@ impl Center {
     pub fn allows_pull(&self, agent: &AgentId, queue: &str) -> bool {
         self.queues.get(queue).is_some_and(|queue| queue.pull)
             && self.agents.get(agent).is_some_and(|known| known.serves().iter().any(|own| own == queue))
+    }
+
+    /// The names of the units, without those of test conversations.
+    #[must_use]
+    pub fn real_units(&self) -> Vec<String> {
+        self.units.keys().filter(|unit| !synthetic::is_name(unit)).cloned().collect()
+    }
+
+    /// Whether a drill has added this agent, who can see only its test conversations.
+    #[must_use]
+    pub fn is_drill_agent(&self, name: &str) -> bool {
+        synthetic::is_entry("agent", name)
+            && self.units.get(synthetic::DRILL).is_some_and(|unit| unit.reads.is_empty())
+            && self.agents.get(&AgentId(name.to_owned())).is_some_and(|agent| {
+                agent.roles == [super::StaffRole::Agent] && agent.units == [synthetic::DRILL]
+            })
     }
 
     /// Whether human agents read all conversations of their units.

@@ -1,6 +1,7 @@
 //! Reads the customers of a replay from CSV, as programs and spreadsheets save it: separated by commas,
 //! semicolons or tabs, with any line ends, and with times in milliseconds or seconds.
 
+use holdfast_base::types::synthetic;
 use holdfast_config::center::{Center, meant};
 use holdfast_spreadsheet::{Encoding, Reader, Record, SheetError, is_total};
 use holdfast_text::normalize::{fold, hint};
@@ -233,7 +234,8 @@ fn target(
 ) -> Result<(String, String), String> {
     let Some(center) = center else { return Ok((String::new(), fold(queue.unwrap_or("default")))) };
     let service = service.map(|name| named("service", &center.services, name)).transpose()?;
-    let only = center.queues.keys().next().filter(|_| center.queues.len() == 1);
+    let mut real = center.queues.iter().filter(|(_, queue)| !synthetic::is_name(&queue.unit));
+    let only = real.next().map(|(name, _)| name).filter(|_| real.next().is_none());
     let queue = match queue {
         Some(name) => named("queue", &center.queues, name)?.0,
         None => (service.map(|(_, service)| &service.queue).or(only))

@@ -427,8 +427,9 @@ mod tests {
         assert_eq!(results(&report), ["inconclusive", "passed"]);
         report.verdict = Some(Verdict { lost: 1, ..Verdict::default() });
         assert_eq!(results(&report), ["failed", "failed"]);
-        report.rounds.clear();
         report.broken = Some("interrupted".into());
+        assert_eq!(report.verdicts(1).iter().map(|it| &it["scenario"]).collect::<Vec<_>>(), ["noop"]);
+        report.rounds.clear();
         assert_eq!(
             report.verdicts(1),
             [json!({ "scenario": "kill", "result": "aborted", "pause_ms": null })]

@@ -26,10 +26,11 @@ impl Report {
         }
     }
 
-    /// A request body for each scenario that began. Those that an aborted drill did not reach keep their
+    /// A request body for each scenario, or only for the one that was aborted. The others then keep their
     /// earlier verdicts.
     pub(super) fn verdicts(&self, rounds_each: u32) -> Vec<Value> {
-        let begun = self.scenarios.iter().take(self.rounds.len() / rounds_each as usize + 1);
+        let last = (self.rounds.len() / rounds_each as usize).min(self.scenarios.len().saturating_sub(1));
+        let begun = self.scenarios.iter().take(last + 1).skip(if self.broken.is_some() { last } else { 0 });
         let verdict = |&scenario: &Scenario| {
             let result = self.outcome_of(&[scenario]).word();
             json!({ "scenario": scenario.name(), "result": result, "pause_ms": self.pause_ms(scenario) })

@@ -182,7 +182,7 @@ fn describe(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String)
         header_row: sheet.header_row,
         fields: kind.field_names().collect(),
         unit,
-        units: center.units.keys().cloned().collect(),
+        units: center.real_units(),
         single_sign_on: !center.sign_in.is_empty(),
         counts: plan.counts(),
         errors: sheet.mapping_error.into_iter().chain(plan.errors).collect(),

@@ -136,7 +136,7 @@ async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<Articl
         embedding_failed: pass.as_ref().is_some_and(|pass| pass.rejected.contains(&article.id)),
     };
     let articles = catalog.articles().filter(|article| editor.may_read(article)).map(entry).collect();
-    let units = editor.units.clone().unwrap_or_else(|| center.units.keys().cloned().collect());
+    let units = editor.units.clone().unwrap_or_else(|| center.real_units());
     let own = center.services.iter().filter(|(_, service)| units.contains(&service.unit));
     let services = own.map(|(name, _)| name.clone()).collect();
     let version = catalog.version;

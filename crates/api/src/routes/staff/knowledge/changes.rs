@@ -362,7 +362,7 @@ impl ArticleImport {
     fn removal(&self, center: &Center) -> Removal {
         if !self.prune {
             Removal::Nothing
-        } else if self.units.is_empty() || center.units.keys().all(|unit| self.units.contains(unit)) {
+        } else if self.units.is_empty() || center.real_units().iter().all(|unit| self.units.contains(unit)) {
             Removal::Others
         } else {
             Removal::OthersOf(self.units.clone())

@@ -91,6 +91,7 @@ pub(super) async fn sign_in(
 pub(super) fn requires_second_factor(state: &ApiState, agent: &AgentId) -> bool {
     let center = state.center();
     center.agents.get(agent).is_some_and(|known| center.requires_second_factor(known))
+        && !center.is_drill_agent(&agent.0)
 }
 
 impl Verified {
