@@ -166,7 +166,7 @@ backup:
   schedule: "0 2 * * *"
   # The longest that a backup may take.
   timeoutMinutes: 120
-  # Secret with an admin's API key in `key`.
+  # Secret with an API key in `key`, whose role is maintenance or admin.
   secretName: ""
   # A container that backs up all Cassandra servers, and exits with 0 when that has succeeded.
   container: {}
