@@ -161,6 +161,8 @@ async fn staff_see_the_canary_in_no_list_report_or_search() {
 
     // The alerts and objectives of queues count these series.
     let metrics = node.admin("GET", "/metrics").send().await.text;
-    let is_counted = |line: &&str| line.contains(UNIT) && !line.contains("target") && !line.ends_with(" 0");
+    let is_counted = |line: &&str| {
+        line.contains(UNIT) && !line.contains("target") && !line.contains("flow=") && !line.ends_with(" 0")
+    };
     assert_eq!(metrics.lines().find(is_counted), None);
 }

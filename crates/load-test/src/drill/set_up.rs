@@ -29,15 +29,15 @@ pub(super) struct Table {
 }
 
 impl Table {
-    pub fn new(section: &'static str, name: &str, keys: Value) -> Self {
+    pub(super) fn new(section: &'static str, name: &str, keys: Value) -> Self {
         Self { section, name: name.to_owned(), keys, password: None }
     }
 
-    pub fn with_password(self, password: &str) -> Self {
+    pub(super) fn with_password(self, password: &str) -> Self {
         Self { password: Some(password.to_owned()), ..self }
     }
 
-    pub fn toml(&self) -> String {
+    pub(super) fn toml(&self) -> String {
         let Self { section, name, keys, .. } = self;
         let (header, tables) = match keys {
             Value::Array(steps) => (format!("[[{section}.{name}]]"), steps.as_slice()),
