@@ -33,7 +33,7 @@ const START: &str = "exec /java/bin/java @/cassandra/jvm.args -Xms$MAX_HEAP_SIZE
 /// Builds the image unless its archive exists, and returns the archive's path.
 pub fn make() -> anyhow::Result<PathBuf> {
     // Raise the number when the image changes, so that no older archive is reused.
-    let out = place("cassandra-2")?;
+    let out = place("cassandra-3")?;
     if out.is_file() {
         return Ok(out);
     }

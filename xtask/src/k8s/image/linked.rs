@@ -20,11 +20,12 @@ pub fn libraries(programs: &[PathBuf]) -> anyhow::Result<BTreeSet<PathBuf>> {
     Ok(found)
 }
 
-/// Image entries for the libraries.
+/// Image entries for the libraries, and for the cache that finds those outside the default directories.
 pub fn entries(libraries: &BTreeSet<PathBuf>) -> Vec<Entry> {
     let entry =
         |path: &PathBuf| Entry::program(path.to_string_lossy().trim_start_matches('/'), Path::new(path));
-    libraries.iter().map(entry).collect()
+    let cache = Some(PathBuf::from("/etc/ld.so.cache")).filter(|cache| cache.is_file());
+    libraries.iter().chain(&cache).map(entry).collect()
 }
 
 /// The paths in the output of `ldd`.
