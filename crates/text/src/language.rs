@@ -8,6 +8,7 @@ const LETTERS_MIN: usize = 10;
 const CONFIDENCE_MIN: f64 = 0.5;
 /// The same among the few languages that a contact center expects.
 const EXPECTED_CONFIDENCE_MIN: f64 = 0.35;
+const QUOTATION_MARKS: [char; 6] = ['"', '„', '“', '”', '«', '»'];
 /// The detector's ISO 639-3 codes, each with the code that browsers use.
 const CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn bul:bg cat:ca ces:cs cmn:zh cym:cy \
     dan:da deu:de ell:el eng:en epo:eo est:et fin:fi fra:fr guj:gu heb:he hin:hi hrv:hr hun:hu hye:hy ind:id \
@@ -45,13 +46,17 @@ pub fn matches(language: &str, wanted: &str) -> bool {
         && wanted.split(['-', '_']).all(|part| parts.next().is_some_and(|it| it.eq_ignore_ascii_case(part)))
 }
 
-/// The two-letter code of a text's language, unless that is in doubt. URLs and addresses do not count. If
-/// the likeliest language is expected or English, it need only be clear among those.
+/// The two-letter code of a text's language, unless that is in doubt. URLs, addresses and quotations,
+/// such as an error message, do not count. If the likeliest language is expected or English, it need only be
+/// clear among those.
 #[must_use]
 pub fn detect(text: &str, is_expected: impl Fn(&str) -> bool) -> Option<&'static str> {
     let end = text.char_indices().nth(SAMPLE_CHARS).map_or(text.len(), |(at, _)| at);
     let is_prose = |word: &&str| !["@", "://", "www."].iter().any(|mark| word.contains(mark));
-    let sample = text[..end].split_whitespace().filter(is_prose).collect::<Vec<_>>().join(" ");
+    let parts: Vec<&str> = text[..end].split(QUOTATION_MARKS).collect();
+    // A single mark may mean inches.
+    let own = parts.iter().step_by(if parts.len() % 2 == 1 { 2 } else { 1 });
+    let sample = own.flat_map(|part| part.split_whitespace()).filter(is_prose).collect::<Vec<_>>().join(" ");
     sample.chars().filter(|c| c.is_alphabetic()).nth(LETTERS_MIN - 1)?;
     // An allowlist would force every other language into one of the listed ones.
     let found = whatlang::detect(&sample)?;
@@ -95,6 +100,14 @@ mod tests {
         assert_eq!(detect(text, |_| false), None);
         assert_eq!(detect(text, |code| code == "de"), Some("de"));
         assert_eq!(detect(text, |code| code == "nl"), None);
+    }
+
+    #[test]
+    fn a_quotation_decides_nothing() {
+        let quoted = "\"Something went wrong, please try again later\"";
+        assert_ne!(detect(&format!("Bekomme nur {quoted} angezeigt"), |_| true), Some("en"));
+        let text = format!("Guten Tag, meine Bestellung ist leider immer noch nicht angekommen: {quoted}");
+        assert_eq!(detect(&text, |_| false), Some("de"));
     }
 
     #[test]

@@ -309,3 +309,31 @@ test("a supervisor creates a priority tag on a contact, and undoes a snooze", as
   await sue.button("Undo", results).click();
   await expect.poll(() => assignees("open")).toEqual(["", ""]);
 });
+
+test("a supervisor corrects a guessed language, and a queued chat gets a reply once", async ({ startNode, person }) => {
+  const { node, api } = await outage(startNode, []);
+  const data = { "customer.language": "en-US", "customer.language_guess": "en-US" };
+  const tim = await Caller.come(node, "Tim", "Login kaputt", { service: "chat", data });
+  const vera = await Caller.come(node, "Vera", LANGUAGES[0].question, { service: "chat" });
+  await api.call("POST", `sessions/${vera.session}/tags`, { add: ["vip"] });
+  const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
+  await sue.view("Open");
+  await expect(sue.section("In the queue").locator(".name > b")).toHaveText(["Vera", "Tim"]);
+  const reply = async () => {
+    await sue.button("Select the group In the queue").click();
+    await sue.button("Reply", sue.page.locator(".list-tools")).click();
+    await sue.dialog().getByRole("radio", { name: "Outage" }).click();
+    const guesses = sue.dialog().getByRole("group", { name: "Check these languages" });
+    await expect(guesses.getByRole("combobox")).toHaveCount(1);
+    await guesses.getByLabel("Tim").selectOption("de");
+    await expect(sue.dialog().getByRole("group", { name: "German: 1 customer" })).toContainText("Der Shop ist gestört.");
+    await look(sue.page, "outage-guesses");
+    await sue.button("Send 2 replies").click();
+  };
+  const results = sue.page.locator(".bulk-results");
+  await reply();
+  await expect(results).toContainText("2 of 2 succeeded");
+  await reply();
+  await expect(results.locator(".failed")).toHaveText([/already has this reply/, /already has this reply/]);
+  assert.equal((await tim.texts()).filter((said) => said === LANGUAGES[1].answer("Tim")).length, 1);
+});

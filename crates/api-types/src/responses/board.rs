@@ -123,6 +123,14 @@ pub struct WaitingRow<'a> {
     #[schema(required)]
     pub nick: Option<&'a str>,
     pub since: Moment,
+    /// The queue's or step's priority plus the tag's. Absent if it is 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub priority: Option<i32>,
+    /// The tag that raises the priority. Absent if the caller may not see `nick`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub priority_tag: Option<&'a str>,
     /// The reply deadline that was missed, until the customer gets a reply.
     #[schema(required)]
     pub overdue: Option<DeadlineKindJson>,

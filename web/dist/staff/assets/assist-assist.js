@@ -1,4 +1,4 @@
-import{Br as e,Bt as t,Fr as n,Kr as r,Lr as i,Mt as a,Pr as o,Ut as S,Vn as c,Xr as l,at as u,dt as d,ei as f,it as p,ot as v,rt as h,vt as g,yn as _}from"./shared.js";import{x}from"./channels.js";import{L,j}from"./talk.js";import{m,s}from"./work.js";var C=n({articles:`Articles`,"articles.search":`Search articles`,"articles.none":`No article matches.`,internal:`Internal`,insert:`Insert into reply`,waiting:`Waiting for the model…`,check:`Generated text. Please check it.`,failed:`The model gave no usable result.`,retry:`Try again`,discard:`Discard`,draft:`Draft`,"draft.go":`Draft a reply`,"draft.confirm":`Insert into reply`,"draft.empty":`The public articles do not answer this question.`,summary:`Summary`,"summary.go":`Summarize`,"summary.confirm":`Save as note`,"summary.empty":`The customer has not written yet.`,"summary.cut":`(This covers only the end of a long conversation.)`,incoming:`Translate incoming`,translation:`Translation`,"translation.go":`Translate to`,"translation.language":`Language of the reply`,"translation.confirm":`Send translation`,"translation.empty":`There is nothing to translate.`,"translation.note":`Before translation: {text}`},{de:()=>o(()=>import(`./assist-de.js`),[],import.meta.url)})
+import{Br as e,Bt as t,Fr as n,Kr as r,Lr as i,Mt as a,Pr as o,Ut as S,Vn as c,Xr as l,at as u,dt as d,ei as f,it as p,ot as m,rt as v,vt as g,yn as _}from"./shared.js";import{x}from"./channels.js";import{L,j}from"./talk.js";import{h,s}from"./work.js";var C=n({articles:`Articles`,"articles.search":`Search articles`,"articles.none":`No article matches.`,internal:`Internal`,insert:`Insert into reply`,waiting:`Waiting for the model…`,check:`Generated text. Please check it.`,failed:`The model gave no usable result.`,retry:`Try again`,discard:`Discard`,draft:`Draft`,"draft.go":`Draft a reply`,"draft.confirm":`Insert into reply`,"draft.empty":`The public articles do not answer this question.`,summary:`Summary`,"summary.go":`Summarize`,"summary.confirm":`Save as note`,"summary.empty":`The customer has not written yet.`,"summary.cut":`(This covers only the end of a long conversation.)`,incoming:`Translate incoming`,translation:`Translation`,"translation.go":`Translate to`,"translation.language":`Language of the reply`,"translation.confirm":`Send translation`,"translation.empty":`There is nothing to translate.`,"translation.note":`Before translation: {text}`},{de:()=>o(()=>import(`./assist-de.js`),[],import.meta.url)})
 ,w=31e4
 ,T=3
 ,E=()=>({suggestion:r(null),translatesIncoming:r(!1),target:r(``),incoming:new Map})
@@ -11,7 +11,7 @@ var k=[]
 try{return e()?await t():void 0}finally{let e=k.pop()
 ;e?e():--A
 }}
-var M=e=>e.code===`model_failed`?C(`failed`):v(e)
+var M=e=>e.code===`model_failed`?C(`failed`):m(e)
 ,N=e=>c(`POST /v1/sessions/{session}/assist/draft`,{path:{session:e},body:{},timeoutMs:w})
 ;async function P(e){let t={language:i.peek()}
 ,{text:n,cut:r}=await c(`POST /v1/sessions/{session}/assist/summary`,{path:{session:e},body:t,timeoutMs:w})
@@ -29,16 +29,16 @@ var R=8
 ,a=x(t.model).value.events.findLast(e=>e.type===`message`&&e.by===r&&e.audience===`all`&&!e.answer)
 ,o=n.value||(a?.type===`message`?a.text:``)
 ,S={path:{session:t.session},body:{query:o,limit:n.value?R:null}}
-,{data:l,problem:f}=u(async()=>o?c(`POST /v1/sessions/{session}/assist/articles`,S):null,JSON.stringify(S),m(t.facts.value))
+,{data:l,problem:f}=u(async()=>o?c(`POST /v1/sessions/{session}/assist/articles`,S):null,JSON.stringify(S),h(t.facts.value))
 ;return _(`section`,{class:`assist-articles`,"aria-label":C(`articles`),children:[_(`h2`,{children:C(`articles`)}),_(`input`,{type:`search`,class:`field`,"aria-label":C(`articles.search`),placeholder:C(`articles.search`),onChange:({currentTarget:e})=>n.value=e.value.trim(),onInput:({currentTarget:e})=>{e.value||(n.value=``)
-}}),l.value?.articles.map(e=>_(B,{article:e,children:e.message&&i===`all`&&_(g,{small:!0,onClick:()=>y(t,e.message??``),children:C(`insert`)})},e.id)),l.value?.articles.length===0&&_(`p`,{class:`soft`,children:C(`articles.none`)}),f.value&&_(d,{text:h(f.value)})]})}
+}}),l.value?.articles.map(e=>_(B,{article:e,children:e.message&&i===`all`&&_(g,{small:!0,onClick:()=>y(t,e.message??``),children:C(`insert`)})},e.id)),l.value?.articles.length===0&&_(`p`,{class:`soft`,children:C(`articles.none`)}),f.value&&_(d,{text:v(f.value)})]})}
 function B({article:e,children:n}){return _(`details`,{class:`assist-article`,children:[_(`summary`,{children:[_(`bdi`,{children:e.title}),` `,e.internal&&_(`span`,{class:`chip`,children:[_(t,{size:`small`}),C(`internal`)]})]}),_(L,{text:e.text,markdown:!0}),n]})}
 function V({one:e,onSend:t}){let{suggestion:n,target:r,translatesIncoming:a}=O(e.model)
 ,o=e.draft(`all`).value
-,S=r.value||m(e.facts.value)||i.value
+,S=r.value||h(e.facts.value)||i.value
 ,c=async(e,t)=>{n.value=e;
 let r=()=>n.peek()===e
-,i=await b(r,t).catch(e=>({error:h(e,M)}))
+,i=await b(r,t).catch(e=>({error:v(e,M)}))
 ;r()&&(n.value={...e,...i})
 }
 ,l=async()=>{let{text:t,sources:n}=await N(e.session)

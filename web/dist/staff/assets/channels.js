@@ -411,9 +411,10 @@ var em=`system.sample`
 ,r=n.filter(e=>t.some(({party:t})=>t===e.by))
 ,i=st(e)
 ,a=r.find(e=>!(`answer`in e&&e.answer))??(i&&n[0])
-,o=e.map(e=>e.type===`created`?e.data:e.type===`data`?e.set:void 0).find(e=>e?.[`customer.subject`])?.[`customer.subject`]??i?.[`import.subject`]??``
-,s=((a&&A(a))??``).slice(0,om)
-;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:nm(e)}}
+,o=e.map(e=>e.type===`created`?e.data:e.type===`data`?e.set:void 0)
+,s=o.find(e=>e?.[`customer.subject`])?.[`customer.subject`]??i?.[`import.subject`]??``
+,c=((a&&A(a))??``).slice(0,om)
+;return{nick:t[0]?.nick??``,subject:s,text:c,isSample:nm(e),data:Object.assign({},...o)}}
 async function cm(e,t){let n=[]
 ;for(let r=0
 ,i=0

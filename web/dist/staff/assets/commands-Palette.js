@@ -1,4 +1,4 @@
-import{Br as e,E,Qt as c,T,in as i,mt as a,yn as o}from"./shared.js";import{t}from"./contacts.js";import{n,t as l}from"./labels.js";import{J as u,X as d}from"./work.js";var f=[`here`,`self`,`others`,`contacts`]
+import{Br as e,E,Qt as c,T,in as i,mt as a,yn as o}from"./shared.js";import{t}from"./contacts.js";import{n,t as l}from"./labels.js";import{Y as u,Z as d}from"./work.js";var f=[`here`,`self`,`others`,`contacts`]
 ,p={all:8,found:12}
 ;function m({all:m,customer:h,onContact:g,onClose:_}){let v=e(``)
 ,{contacts:y}=t(v.value)

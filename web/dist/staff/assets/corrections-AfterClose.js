@@ -1,4 +1,4 @@
-import{Lt as e,Vn as t,Xr as n,Yn as r,dt as i,ft as a,hr as o,it as s,ot as c,vt as l,yn as u,yt as d}from"./shared.js";import{p}from"./talk.js";import{U as f,X as m}from"./work.js";function h({desk:r,one:a}){let{session:d}=a
+import{Lt as e,Vn as t,Xr as n,Yn as r,dt as i,ft as a,hr as o,it as s,ot as c,vt as l,yn as u,yt as d}from"./shared.js";import{p}from"./talk.js";import{W as f,Z as m}from"./work.js";function h({desk:r,one:a}){let{session:d}=a
 ,{busy:h,error:_,run:v}=s(e=>e.code===`session_open`?m(`followUp.session_open`):c(e))
 ,y=n(o())
 ,b=async()=>{let e={"Idempotency-Key":y.current}

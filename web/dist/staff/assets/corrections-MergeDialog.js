@@ -1,4 +1,4 @@
-import{Br as e,Fn as t,Ir as n,Vn as r,Xr as i,Yn as a,at as o,ft as s,hr as c,it as l,pt as u,rt as d,yn as f}from"./shared.js";import{C,at as m,rt as h}from"./channels.js";import{U as g}from"./work.js";var _=50
+import{Br as e,Fn as t,Ir as n,Vn as r,Xr as i,Yn as a,at as o,ft as s,hr as c,it as l,pt as u,rt as d,yn as f}from"./shared.js";import{C,at as m,rt as h}from"./channels.js";import{W as g}from"./work.js";var _=50
 ;async function v({session:e,facts:t}){let{entries:n}=await r(`GET /v1/inbox`,{query:{contact_of:e,limit:_}})
 ,i=n.filter(e=>e.channel===t.peek().channel)
 ,a=await Promise.all(i.map(e=>C(e.session).catch(()=>null)))

@@ -1,4 +1,4 @@
-import{Br as e,Kn as t,Lr as m,Vn as r,Xr as p,at as a,br as o,dt as s,rt as c,ti as l,vt as u,yn as d}from"./shared.js";import{t as f}from"./contacts.js";import{i,n}from"./labels.js";import{U as h}from"./work.js";var g=20
+import{Br as e,Kn as t,Lr as m,Vn as r,Xr as p,at as a,br as o,dt as s,rt as c,ti as l,vt as u,yn as d}from"./shared.js";import{t as f}from"./contacts.js";import{i,n}from"./labels.js";import{W as h}from"./work.js";var g=20
 ,_=e=>Number.parseInt(e.slice(0,4),16)/65536
 ;async function v(e,t,m,r){let p=await m(e)
 ,a=[...p.contacts]

@@ -1,16 +1,16 @@
-import{Br as e,En as w,Gn as n,Kn as r,Vn as i,Wr as a,Yn as S,b,ei as c,ft as l,it as u,ln as d,nt as f,qt as p,ti as m,vt as h,x,yn as _,yt as v}from"./shared.js";import{H as C,V as s,b as g,o,y}from"./work.js";import{t}from"./i18n3.js";var T=3e5
+import{Br as e,En as w,Gn as n,Kn as r,Vn as i,Wr as a,Yn as S,b,ei as c,ft as l,it as u,ln as d,nt as f,qt as p,ti as m,vt as h,x,yn as _,yt as v}from"./shared.js";import{H as y,U as s,b as g,o,x as C}from"./work.js";import{t}from"./i18n3.js";var T=3e5
 ,E=new f(async()=>(await i(`GET /v1/agents/me/views`,{})).views)
-,D=a(()=>E.data.value?.find(({filters:e})=>(e.view??`mine`)===C.value&&y.every(w=>e[w]===b.value[w])))
+,D=a(()=>E.data.value?.find(({filters:e})=>(e.view??`mine`)===s.value&&g.every(w=>e[w]===b.value[w])))
 ,O=()=>r.value||n.value
 ;function k(){return c(()=>{E.load();
 let e=o(()=>void E.load(),T)
 ;return()=>{e(),E.cancel(),E.data.value=null
-}},[]),_(`div`,{class:`saved-views`,children:E.data.value?.map(e=>_(`a`,{...x({...s(`mine`),...e.filters}),title:e.name,"aria-current":e===D.value?`true`:void 0,children:[e.unit?_(p,{}):_(d,{}),_(`bdi`,{class:`cut`,children:e.name})]},`${e.unit} ${e.name}`))})}
+}},[]),_(`div`,{class:`saved-views`,children:E.data.value?.map(e=>_(`a`,{...x({...y(`mine`),...e.filters}),title:e.name,"aria-current":e===D.value?`true`:void 0,children:[e.unit?_(p,{}):_(d,{}),_(`bdi`,{class:`cut`,children:e.name})]},`${e.unit} ${e.name}`))})}
 function A(){let w=e(!1)
 ,{value:n}=D
 ;return n?.unit&&!O()?null:_(m,{children:[_(h,{small:!0,bare:!0,onClick:()=>w.value=!0,children:t(n?`view.delete`:`view.save`)}),w.value&&_(j,{known:n,onClose:()=>w.value=!1})]})}
 function j({known:e,onClose:n}){let{busy:r,error:i,run:a}=u()
-,c=async w=>{let r={...g(b.value),view:C.value}
+,c=async w=>{let r={...C(b.value),view:s.value}
 ,i={name:String(w.get(`name`)),unit:String(w.get(`unit`)??``)||null,filters:r}
 ;e?await S(`DELETE /v1/agents/me/views`,{query:{name:e.name,unit:e.unit??``}}):await S(`POST /v1/agents/me/views`,{body:i}),n(),await E.load()
 }

@@ -1,4 +1,4 @@
-import{Br as o,Cn as ot,Cr as ns,D,En as i,Fn as a,Fr as e,Ft as s,Gt as c,Ir as l,It as u,J,Kn as M,Kr as p,Lr as m,Mn as ee,Mt as te,Nn as h,Pr as ne,Qn as re,Qt as g,Rn as _,Rt as ie,S as ae,Tn as oe,Vn as v,Xr as O,Zr as j,_r as se,at,b,br as le,dr as S,dt,ei as C,et,fr as de,gr as tt,h as nt,in as rt,it,kr as ce,lr,qn as st,qr as ct,rn,ti as w,tn,v as ue,vt as T,w as en,wr as E,x as ut,xn as Q,y,yn as k,yt as A}from"./shared.js";import{D as nn,E as lt,i as an,r as on}from"./channels.js";import{V as sn,a as cn,o as ln,v as un,x}from"./work.js";import{f,l as dn,t as er}from"./contacts.js";import{n as tr,r as N,t as nr}from"./labels.js";import{I as rr,p as ir}from"./talk.js";function ar(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
+import{Br as o,Cn as ot,Cr as ns,D,En as i,Fn as a,Fr as e,Ft as s,Gt as c,Ir as l,It as u,J,Kn as M,Kr as p,Lr as m,Mn as ee,Mt as te,Nn as h,Pr as ne,Qn as re,Qt as g,Rn as _,Rt as ie,S as ae,Tn as oe,Vn as v,Xr as O,Zr as x,_r as se,at,b,br as le,dr as j,dt,ei as C,et,fr as de,gr as tt,h as nt,in as rt,it,kr as ce,lr,qn as st,qr as ct,rn,ti as w,tn,v as ue,vt as T,w as en,wr as E,x as ut,xn as Q,y,yn as k,yt as A}from"./shared.js";import{D as nn,E as lt,i as an,r as on}from"./channels.js";import{H as sn,S,a as cn,o as ln,y as un}from"./work.js";import{f,l as dn,t as er}from"./contacts.js";import{n as tr,r as N,t as nr}from"./labels.js";import{I as rr,p as ir}from"./talk.js";function ar(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
 ,i=(t.denominator??0)+(n.denominator??0)
 ;return t.denominator===void 0&&n.denominator===void 0?{numerator:r}:{numerator:r,denominator:i}}
 function or({numerator:e,denominator:t=1},n){let r=e/t
@@ -77,7 +77,7 @@ let{turn:e,cursor:t,view:n}=this
 try{let i=await de(()=>F(n,r,t),t=>{if(e!==this.turn||t.code===`search_unavailable`)throw t;this.isSlow.value=!0
 })
 ;if(e!==this.turn)return;this.results.value=cr(t?this.results.peek():[],i.results,r.get(`metric`)??``),t||(this.total.value=i.total??null),t||(this.isMinimum.value=i.total_is_minimum??!1),this.unlisted.value=(t?this.unlisted.peek():0)+(i.erased??0)+(i.hidden??0),this.completeFrom.value=i.complete_from??``,this.cursor=i.cursor,this.state.value=i.cursor?`more`:`all`,this.refusal.value=null
-}catch(t){if(!(t instanceof S)||e!==this.turn)return;t.status===401&&re(t.code),this.refusal.value=t.details,this.results.value=[],this.completeFrom.value=``,this.unlisted.value=0,this.state.value=`refused`
+}catch(t){if(!(t instanceof j)||e!==this.turn)return;t.status===401&&re(t.code),this.refusal.value=t.details,this.results.value=[],this.completeFrom.value=``,this.unlisted.value=0,this.state.value=`refused`
 }finally{e===this.turn&&(this.isSlow.value=!1)
 }}
 }
@@ -143,7 +143,7 @@ var ua=(e,t)=>e.isActive(t)||!!e.board.value?.open.some(e=>e.session===t&&e.agen
 ,c=dr(b.value)
 ,l=r.customer&&le(`customer.numbered`,{number:r.customer})
 ,u={alias:r.email||r.phone||i||l||Object.values(r)[0]||``,time:c?P(a,c):E(a),result:n||h(o??``),snippets:!!s?.length&&k(la,{snippets:s})}
-,J=x(t)
+,J=S(t)
 ,M=J.status===`wrap_up`&&!ua(e,t.session)
 ;return k(un,{desk:e,entry:M?{...J,status:`closed`}:J,found:u})}
 function eo({found:{item:e,at:t,contact_name:n,snippets:r}}){let i=b.value.item===e.item_id
@@ -154,7 +154,7 @@ var to=500
 ;async function ro(e){for(let t=1
 ;;t+=1){let n={Authorization:`Bearer ${st.peek()?.token??``}`}
 ,r=await fetch(new URL(e,lr),{headers:n}).catch(()=>null)
-;if(r?.ok)return r;if(r&&r.status<500&&r.status!==429)throw new S(r.status,await r.json().catch(()=>null));if(t===8)throw new S(r?.status??0);await tt(250*2**t)
+;if(r?.ok)return r;if(r&&r.status<500&&r.status!==429)throw new j(r.status,await r.json().catch(()=>null));if(t===8)throw new j(r?.status??0);await tt(250*2**t)
 }}
 function Y(e,t,n){let r=URL.createObjectURL(new Blob(e,{type:t}))
 ;Object.assign(document.createElement(`a`),{href:r,download:n}).click(),setTimeout(()=>URL.revokeObjectURL(r),6e4)
@@ -205,7 +205,7 @@ function n({desk:e}){let t=(function(e){let t=ct(()=>new si,[])
 ;return C(()=>(G.value=t,e.lists.readRest=()=>t.readRest(),()=>{G.value=null
 }),[]),C(()=>{t.state.peek()!==`asks`&&t.reload()
 },[b.value.q?nn.value:0,e.bulk.total.value&&e.lists.revision.value]),C(()=>{W(b.value)||t.search(b.value)
-},[b.value]),C(()=>ln(()=>e.bulk.selected.peek().length>0||void t.refresh(),cn),[]),j(()=>{e.lists.viewRows.value=t.results.value.flatMap(e=>`head`in e?[x(e.head)]:[])
+},[b.value]),C(()=>ln(()=>e.bulk.selected.peek().length>0||void t.refresh(),cn),[]),x(()=>{e.lists.viewRows.value=t.results.value.flatMap(e=>`head`in e?[S(e.head)]:[])
 },[t.results.value]),t})(e)
 ,n=!W(b.value)
 ,r=n?t.results.value:[]
@@ -293,7 +293,7 @@ let J=e=>l.value=(l.value+e+c.length)%c.length
 ,p=2*e.events.value.filter(e=>e.seq>=M).length
 ;return{count:c.length,index:l.value,rows:p,move:J}}
 function sc({one:e,q:t}){let{count:n,index:r,rows:i,move:a}=oc(e,t)
-;return j(()=>(e.pinned.value=i,()=>{e.pinned.value=0
+;return x(()=>(e.pinned.value=i,()=>{e.pinned.value=0
 }),[i]),n===0?null:k(`div`,{class:`match-steps`,children:[k(`span`,{role:`status`,children:K(`match.position`,{index:r+1,count:n})}),k(T,{bare:!0,small:!0,class:`previous`,icon:s,iconLabel:K(`match.previous`),disabled:n<2,onClick:()=>a(-1)}),k(T,{bare:!0,small:!0,icon:s,iconLabel:K(`match.next`),disabled:n<2,onClick:()=>a(1)})]})}
 var $=(e,t)=>Math.max(0,Math.round((Date.parse(t)-Date.parse(e))/1e3))
 ;function cc({one:{session:e,model:t,facts:n}}){let{error:r,run:i}=it()

@@ -17,6 +17,8 @@ export interface Opening {
   subject: string;
   text: string;
   isSample: boolean;
+  /** The userdata up to the first message. */
+  data: Record<string, string>;
 }
 
 /** Events per request, and requests per conversation: greetings and flow steps can precede the first message. */
@@ -39,7 +41,7 @@ export function openingOf(events: readonly Event[]): Opening {
   const data = events.map((event) => (event.type === "created" ? event.data : event.type === "data" ? event.set : undefined));
   const subject = data.find((set) => set?.[SUBJECT])?.[SUBJECT] ?? imported?.["import.subject"] ?? "";
   const text = ((first && messageText(first)) ?? "").slice(0, LENGTH);
-  return { nick: customers[0]?.nick ?? "", subject, text, isSample: isSample(events) };
+  return { nick: customers[0]?.nick ?? "", subject, text, isSample: isSample(events), data: Object.assign({}, ...data) };
 }
 
 async function read(session: string, isWanted: () => boolean): Promise<Opening> {

@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import type { InboxEntry, StandardResponse } from "../../api/index.ts";
+import { loadOpening } from "../../channels/timeline/opening.ts";
 import { Text } from "../../conversation/index.ts";
 import { dayAndTime, isolate, languageName, language as pageLanguage } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
@@ -19,9 +20,11 @@ import { tDesk } from "../i18n.ts";
 import { duePresets, localInputValue, MAX_AHEAD_MS } from "../parking/presets.ts";
 import { FileName } from "../responses/Attached.tsx";
 import { withChoices } from "../responses/choices.ts";
+import { LanguageSelect } from "../side/Language.tsx";
+import { LANGUAGE_GUESS } from "../state/customer.ts";
 import { failureText } from "./bulk.ts";
 import { tInbox as t } from "./i18n.ts";
-import { canReply, canSnooze, languageOf, type Plan, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
+import { canReply, canSnooze, languageOf, type Plan, type Recipient, RUN_ENTRIES_MAX, render, TYPED } from "./runs.ts";
 
 import "../parking/parking.css";
 
@@ -69,7 +72,10 @@ const titleOf = ({ language, count }: Audience): string =>
   t("reply.audience", { language: language ? languageName(language) : t("reply.unknown"), count });
 
 export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDialogProps) {
-  const [entries, note, skipped] = split(selected, canReply);
+  const [replyable, note, skipped] = split(selected, canReply);
+  /** The languages that the agent has corrected, by conversation. */
+  const corrected = useSignal<Record<string, string>>({});
+  const entries = replyable.map((entry): Recipient => ({ ...entry, chosen: corrected.value[entry.session] ?? "" }));
   const audiences = audiencesOf(entries);
   const services = [...new Set(entries.map(({ service }) => serviceTitle(service)))].sort();
   /** The response's name, or empty for typed text. */
@@ -79,7 +85,7 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
   const typed = useSignal(tab.get<Record<string, string>>(TYPED) ?? {});
   const preview = useResource(
     async () => (name ? Promise.all(audiences.map(({ first }) => render(first, name))).catch(failureText) : null),
-    name,
+    `${name} ${JSON.stringify(corrected.value)}`,
   ).data.value;
   const rendered = Array.isArray(preview) ? preview : null;
   const steps = stepsOf(rendered?.[0]?.effects);
@@ -122,11 +128,45 @@ export function ReplyDialog({ entries: selected, tab, onStart, onClose }: RunDia
           {steps.length > 0 && <p>{`${tMacro("macro.also")} ${steps.map(stepLabel).join(" · ")}`}</p>}
         </div>
       </div>
+      <Guesses entries={entries} onChoose={(session, code) => (corrected.value = { ...corrected.value, [session]: code })} />
       {services.length > 1 && <p>{t("reply.services", { services: services.join(", ") })}</p>}
       {note && <p class="soft">{note}</p>}
     </FormDialog>
   );
 }
+
+/** The customers whose text did not decide their language. */
+function Guesses({ entries, onChoose }: { entries: readonly Recipient[]; onChoose: (session: string, code: string) => void }) {
+  const read = () => Promise.all(entries.map(({ session }) => loadOpening(session, () => true)));
+  const openings = useResource(read, "").data.value;
+  const rows = entries.flatMap((entry, at) => {
+    const opening = openings?.[at];
+    const isGuess = opening && (!entry.language || entry.language === guessIn(opening.data));
+    return isGuess ? [{ entry, text: opening.text }] : [];
+  });
+  if (rows.length === 0) return null;
+  return (
+    <fieldset class="guesses">
+      <legend>{t("reply.guesses")}</legend>
+      {rows.map(({ entry, text }) => (
+        <div key={entry.session} class="row">
+          <span class="grow cut" dir="auto">
+            <b>{customerName(entry.nick, entry.session)}</b> {text}
+          </span>
+          <LanguageSelect
+            label={customerName(entry.nick, entry.session)}
+            none={entry.language ? "" : t("reply.unknown")}
+            chosen={languageOf(entry)}
+            onChoose={(code) => onChoose(entry.session, code)}
+          />
+        </div>
+      ))}
+    </fieldset>
+  );
+}
+
+const guessIn = (data: Record<string, string>): string | undefined =>
+  data["system.language"] ? undefined : (data[LANGUAGE_GUESS] ?? data["system.locale"]);
 
 function ResponseOptions({ session, chosen, onChoose }: { session: string; chosen: string; onChoose: (name: string) => void }) {
   const q = useSignal("");

@@ -3,7 +3,7 @@
  * request ids derive from the run and the conversation, so the server stores each request once.
  */
 
-import type { InboxEntry, StandardResponse, WholeEmail } from "../../api/index.ts";
+import type { Event, InboxEntry, StandardResponse, WholeEmail } from "../../api/index.ts";
 import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
@@ -25,6 +25,9 @@ const RESPONSES_SEARCHED = 50;
 /** `texts` has the typed text for each language of the selection. */
 export type Plan = { texts: Record<string, string> } | { response: string } | { due: string };
 
+/** `chosen` replaces the conversation's language for this reply. */
+export type Recipient = InboxEntry & { chosen?: string };
+
 interface Run {
   id: string;
   plan: Plan;
@@ -44,29 +47,37 @@ export const TYPED = "session.bulk.typed";
 const rowKey = (session: string) => `session.${session}.draft.bulk`;
 
 /** "de" for "de-AT"; empty if it is unknown. */
-export const languageOf = ({ language = "" }: { language?: string }): string => language.toLowerCase().replace(/[-_].*/, "");
+export const languageOf = ({ chosen, language = "" }: { chosen?: string; language?: string }): string =>
+  (chosen || language).toLowerCase().replace(/[-_].*/, "");
 
 export const canSnooze = ({ inbox, status }: InboxEntry): boolean => !!inbox && (status === "open" || status === "parked");
 export const canReply = (entry: InboxEntry): boolean => canSnooze(entry) || isQueuedChat(entry);
 
 /** The response as this conversation's customer gets it. */
-export async function render({ session }: InboxEntry, name: string): Promise<StandardResponse> {
-  const { responses } = await retryStaff("GET /v1/responses", { query: { session, q: name, limit: RESPONSES_SEARCHED } });
+export async function render({ session, chosen }: Recipient, name: string): Promise<StandardResponse> {
+  const query = { session, q: name, limit: RESPONSES_SEARCHED, ...(chosen && { language: chosen }) };
+  const { responses } = await retryStaff("GET /v1/responses", { query });
   const response = responses.find((one) => one.name === name);
   if (!response) throw new Skipped(t("failed.response"));
   return response;
 }
 
-/** A reply without the conversation's Cc would remove it. */
-async function ccOf({ session }: InboxEntry): Promise<string[]> {
-  let cc: string | undefined;
+async function eventsOf({ session }: InboxEntry): Promise<Event[]> {
+  const events: Event[] = [];
   for (let from = 0, more = true; more;) {
     const page = await retryStaff("GET /v1/sessions/{session}/events", { path: { session }, query: { from } });
-    for (const event of page.events) {
-      if (event.type === "created") cc = event.data?.[REPLY_CC];
-      if (event.type === "data") cc = event.removed?.includes(REPLY_CC) ? "" : (event.set?.[REPLY_CC] ?? cc);
-    }
+    events.push(...page.events);
     [from, more] = [page.next, page.more];
+  }
+  return events;
+}
+
+/** A reply without the conversation's Cc would remove it. */
+function ccOf(events: readonly Event[]): string[] {
+  let cc: string | undefined;
+  for (const event of events) {
+    if (event.type === "created") cc = event.data?.[REPLY_CC];
+    if (event.type === "data") cc = event.removed?.includes(REPLY_CC) ? "" : (event.set?.[REPLY_CC] ?? cc);
   }
   return addressesIn(cc).filter(isAddress);
 }
@@ -77,13 +88,18 @@ async function reply(entry: InboxEntry, id: string, { name, text, content, file,
   const steps = stepsOf(effects).filter(({ kind }) => entry.inbox || kind === "add" || kind === "remove");
   if (!text && !file && steps.length === 0) throw new Skipped(t("failed.live"));
   const isEmail = channelOf(entry.channel ?? "")?.kind === "email";
+  const events = isEmail || !entry.inbox ? await eventsOf(entry) : [];
+  const whole = withChoices(text, content);
+  // A queued chat looks the same after a reply. A later event may be this run's attempt before a reload.
+  const isSame = (event: Event) => event.type === "message" && event.seq <= entry.seq && event.text === whole;
+  if (!entry.inbox && events.some(isSame)) throw new Skipped(t("failed.same"));
   const fields: WholeEmail = {
-    text: withChoices(text, content),
+    text: whole,
     after: entry.seq,
     unless_answered: true,
     bulk: true,
     ...(file && { response: name }),
-    ...(isEmail ? { cc: await ccOf(entry) } : content && { content }),
+    ...(isEmail ? { cc: ccOf(events) } : content && { content }),
     ...fieldsOf(steps),
   };
   const form = new FormData();

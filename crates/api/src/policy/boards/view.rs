@@ -100,6 +100,8 @@ fn waiting_row(line: &SessionOverview, has_nick: bool) -> WaitingRow<'_> {
         channel: line.channel.as_deref(),
         nick: line.nick.as_deref().filter(|_| has_nick),
         since: Moment(line.waits.unwrap_or(line.since)),
+        priority: Some(line.priority).filter(|priority| *priority != 0),
+        priority_tag: line.priority_tag.as_deref().filter(|_| has_nick),
         overdue: line.overdue.map(Into::into),
     }
 }

@@ -13,8 +13,8 @@ pub struct Tag {
     /// Display name. By default the name of the table.
     #[key(TITLE)]
     pub title: Option<String>,
-    /// Raises the priority of a conversation that has the tag, or whose contact has it. Of several tags, the
-    /// highest counts.
+    /// Raises the priority of a conversation that has the tag, or whose verified or recognized contact has it.
+    /// Of several tags, the highest counts.
     #[key(Integer(0..=1_000), level = 7)]
     pub priority: i32,
     /// Shortens the time for a reply in the inbox to this, in opening hours.

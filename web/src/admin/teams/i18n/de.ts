@@ -3,7 +3,7 @@ import type en from "./en.ts";
 
 export default {
   "languages.about":
-    "Wer in einer dieser Sprachen schreibt, kommt in jedem Service zu diesem Team. Im Widget zählt dessen Sprache.",
+    "Wer in einer dieser Sprachen schreibt, kommt in jedem Service zu diesem Team. Bei zu kurzem Text zählt die des Browsers.",
   "languages.rule": "Nach Sprache zu {team}",
   "languages.open": "Regel öffnen",
   table: "Teams und Antwortzeiten",

@@ -1,5 +1,6 @@
 export default {
-  "languages.about": "Customers who write in one of these go to this team, in every service. In the widget, its language counts.",
+  "languages.about":
+    "Customers who write in one of these go to this team, in every service. If a text is too short, the browser's counts.",
   "languages.rule": "Route to {team} by language",
   "languages.open": "Open the rule",
   table: "Teams and reply times",

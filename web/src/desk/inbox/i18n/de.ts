@@ -38,6 +38,8 @@ const de: InboxTexts = {
   "reply.empty": "Leer lassen, um diese Kunden auszulassen",
   "reply.untranslated": "Keine Übersetzung",
   "reply.default": "Standardtext",
+  "reply.guesses": "Prüfen Sie diese Sprachen",
+  "failed.same": "Übersprungen: hat diese Antwort bereits",
   "snooze.title": { one: "{count} Gespräch zurückstellen", other: "{count} Gespräche zurückstellen" },
   "run.others": {
     one: "{count} Live-Chat oder beendetes Gespräch wird ausgelassen.",

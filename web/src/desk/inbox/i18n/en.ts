@@ -37,6 +37,8 @@ const en = {
   "reply.empty": "Leave empty to skip these customers",
   "reply.untranslated": "No translation",
   "reply.default": "Default text",
+  "reply.guesses": "Check these languages",
+  "failed.same": "Skipped: already has this reply",
   "snooze.title": { one: "Snooze {count} conversation", other: "Snooze {count} conversations" },
   "run.others": {
     one: "{count} live or ended conversation is left out.",

@@ -43,13 +43,13 @@ struct FoundResponses {
 
 /// Search standard responses, or read the responses document
 ///
-/// With `session`: the responses that the caller may use, rendered in the customer's language. `q` is the query
-/// and `limit` the maximum number of results. With `channel` instead: the same for a new conversation there.
+/// With `session`: the responses that the caller may use, rendered in `language` or else the customer's. `q` is
+/// the query and `limit` the most results. With `channel` instead: the same for a new conversation there.
 /// Without either: the TOML document, with its version in `ETag`. Admins get all of it. Supervisors get
 /// the shared responses and those of their units.
 #[utoipa::path(get, path = "/v1/responses", tag = "responses",
     params(("session" = Option<String>, Query), ("channel" = Option<String>, Query),
-        ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
+        ("q" = Option<String>, Query), ("limit" = Option<usize>, Query), ("language" = Option<String>, Query)),
     responses((status = 200, content((FoundResponses = "application/json"), (inline(Binary) = "application/toml")),
         headers(("ETag" = String))),
         (status = 403, description = "not_allowed")))]
@@ -87,7 +87,7 @@ async fn list(
         Actor::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
         _ => None,
     };
-    let known = if let Some(conversation) = &conversation {
+    let mut known = if let Some(conversation) = &conversation {
         Known::of(conversation.summary(), nick.unwrap_or_default())
     } else {
         let channel = channel.and_then(|name| center.configured_channel(name)).ok_or(Code::NoChannel)?;
@@ -99,6 +99,11 @@ async fn list(
         }
         Known::of_first_message(channel.service.as_str(), nick.unwrap_or_default())
     };
+    if let Some(language) = params.text("language") {
+        let detail = "`language` must be a code such as `de` or `pt-BR`.";
+        known.language = holdfast_text::language::tag(language)
+            .ok_or_else(|| Problem::field(Code::MalformedQuery, "language", detail))?;
+    }
     let latest = state.responses.of(&document);
     let query = params.text("q").unwrap_or_default();
     let listing = find(&latest.1, caller.units(), query, (&known, limit));
