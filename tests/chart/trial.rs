@@ -83,6 +83,16 @@ fn the_binary_accepts_the_arguments_of_every_container() {
 }
 
 #[test]
+fn only_the_nodes_of_a_trial_wait_for_the_tables() {
+    let Some(tools) = tools() else { return };
+    for_each_shape(|shape| {
+        let objects = tools.render(shape);
+        let waits = objects.pods().iter().any(|pod| pod.spec["initContainers"][1]["args"][1] == "check");
+        assert_eq!(waits, shape.iter().any(|file| file.ends_with("values-demo.yaml")), "{shape:?}");
+    });
+}
+
+#[test]
 fn helm_test_kills_a_node_only_in_a_trial() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {

@@ -32,6 +32,21 @@
   resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 128Mi}}
 {{- end }}
 
+{{/*
+Init containers that hold a trial's node back until the tables exist. A node would exit without them, and each
+exit doubles the time that Kubernetes waits before it restarts that node after a later crash or drill.
+*/}}
+{{- define "holdfast.waitForSchema" -}}
+{{- $store := dict "root" . "secretName" "" -}}
+{{- include "holdfast.wait" (list . (list (printf "%s-cassandra:9042" (include "holdfast.name" .)))) }}
+- name: schema
+  {{- include "holdfast.container" . | nindent 2 }}
+  args: [schema, check]
+  env: {{- include "holdfast.env.cassandra" $store | trim | nindent 4 }}
+  resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 256Mi}}
+  volumeMounts: {{- include "holdfast.mounts" (include "holdfast.folders.cassandra" $store | fromYaml) | trim | nindent 4 }}
+{{- end }}
+
 {{/* Errors in `trial`, as a YAML list. */}}
 {{- define "holdfast.checks.trial" -}}
 {{- $found := list -}}

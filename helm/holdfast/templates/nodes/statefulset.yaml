@@ -61,6 +61,9 @@ spec:
       {{- end }}
       terminationGracePeriodSeconds: {{ add .Values.stop.deadline 10 }}
       {{- include "holdfast.place" $pod | nindent 6 }}
+      {{- if (.Values.trial).enabled }}
+      initContainers: {{- include "holdfast.waitForSchema" . | nindent 8 }}
+      {{- end }}
       containers:
         - name: holdfast
           {{- include "holdfast.container" . | nindent 10 }}
