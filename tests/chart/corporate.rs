@@ -73,7 +73,9 @@ fn nodes_and_edges_trust_the_company_ca_and_use_the_proxy() {
 #[test]
 fn an_account_works_without_a_cluster_and_may_exist_already() {
     let Some(tools) = tools() else { return };
-    let single = tools.render(&["--set", "serviceAccount.annotations.role=chat"]);
+    // With its own password, a demo has no Job that generates one.
+    let single =
+        tools.render(&["--set", "serviceAccount.annotations.role=chat,center.passwordSecretName=ours"]);
     assert_eq!(pods(&single, "node")[0].spec["serviceAccountName"], "chat-holdfast-node");
     assert_eq!((single.of("ServiceAccount").count(), single.of("Role").count()), (1, 0));
     let existing = tools.render(&["--set", CLUSTER, "--set", "serviceAccount.name=ours"]);
