@@ -11,7 +11,7 @@ pub struct ApiKey {
     #[key(TITLE.check(check_hash), name = "key_sha256", required, hidden)]
     pub hash: String,
     /// What the key may do. No role includes another. `maintenance` allows only what backups and repairs
-    /// need, cannot be combined with others, and requires storage level 7.
+    /// need, must be the only role, and needs storage level 7.
     #[key(KeyRoles, required, also = is_maintenance)]
     pub roles: Vec<StaffRole>,
     /// Whether the file gives the role `maintenance`. `roles` is then empty.
