@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, Mutation, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, Swap, Table, WriteError,
 };
 
 /// A view of the store with salted partition keys.
@@ -24,12 +23,12 @@ impl SaltedRows {
     }
 }
 
-impl Rows for SaltedRows {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.store.admits()
+impl RowsLayer for SaltedRows {
+    fn inner(&self) -> &dyn Rows {
+        &*self.store
     }
 
-    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+    fn on_write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         for mutation in &mut batch.mutations {
             let (Mutation::Put { table, partition, .. }
             | Mutation::Delete { table, partition, .. }
@@ -41,19 +40,12 @@ impl Rows for SaltedRows {
         self.store.write(batch)
     }
 
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+    /// Every read is an ordinary one, which succeeds while a replica is down.
+    fn on_read(&self, slice: Slice, _: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
         self.store.read(Slice { partition: self.salted(&slice.partition), ..slice })
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.store.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.store.fence(of)
-    }
-
-    fn compare_and_set(
+    fn on_compare_and_set(
         &self,
         table: Table,
         key: (Bytes, Bytes),

@@ -7,8 +7,7 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_runtime::oneshot;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Slice, Swap, Table, WriteError,
 };
 
 use crate::DecisionLog;
@@ -110,16 +109,12 @@ impl DecisionLog {
     }
 }
 
-impl Rows for DecisionLog {
-    fn is_encrypted(&self) -> bool {
-        self.0.rows.is_encrypted()
+impl RowsLayer for DecisionLog {
+    fn inner(&self) -> &dyn Rows {
+        &*self.0.rows
     }
 
-    fn admits(&self) -> Option<WriteRejection> {
-        self.0.rows.admits()
-    }
-
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+    fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let articles: Vec<RowChange> = batch.mutations.iter().filter_map(RowChange::of_article).collect();
         let written = self.0.rows.write(batch);
         if articles.is_empty() {
@@ -135,27 +130,7 @@ impl Rows for DecisionLog {
         })
     }
 
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.0.rows.read(slice)
-    }
-
-    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.0.rows.read_all_replicas(slice)
-    }
-
-    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.0.rows.read_committed(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.0.rows.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.0.rows.fence(of)
-    }
-
-    fn compare_and_set(
+    fn on_compare_and_set(
         &self,
         table: Table,
         key: (Bytes, Bytes),

@@ -1,8 +1,8 @@
 //! A runtime on Tokio's paused clock, behind the feature `test-util`.
 
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::SeqCst;
+use std::sync::atomic::{AtomicU64, AtomicUsize};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
@@ -16,17 +16,44 @@ pub struct Clock {
     origin: tokio::time::Instant,
     /// The time of day at `origin`.
     start: AtomicU64,
+    is_fixed: bool,
     draws: AtomicU64,
+    timers: AtomicUsize,
 }
 
 impl Clock {
     /// A clock that shows `start` now.
     pub fn starting(start: Time) -> Arc<Self> {
+        Self::new(start, false)
+    }
+
+    /// A clock whose time of day stays at `start` while its timers run.
+    pub fn fixed(start: Time) -> Arc<Self> {
+        Self::new(start, true)
+    }
+
+    fn new(start: Time, is_fixed: bool) -> Arc<Self> {
         Arc::new(Self {
             origin: tokio::time::Instant::now(),
             start: AtomicU64::new(start.0),
+            is_fixed,
             draws: AtomicU64::new(1),
+            timers: AtomicUsize::new(0),
         })
+    }
+
+    /// Sets the time of day, forward or back, without running any timer.
+    pub fn set(&self, now: Time) {
+        self.start.store(now.0 - self.elapsed_millis(), SeqCst);
+    }
+
+    /// How many timers have been set.
+    pub fn timers(&self) -> usize {
+        self.timers.load(SeqCst)
+    }
+
+    fn elapsed_millis(&self) -> u64 {
+        if self.is_fixed { 0 } else { self.monotonic() / 1_000_000 }
     }
 
     /// Sets the time of day forward without running the timers in between.
@@ -36,6 +63,7 @@ impl Clock {
 
     /// Lets simulated time pass until the condition holds, for at most ten minutes.
     pub async fn until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
+        assert!(!self.is_fixed, "a fixed clock never reaches the deadline");
         let deadline = self.now().plus(600_000);
         while !condition().await {
             assert!(self.now() < deadline, "timed out waiting for {what}");
@@ -47,7 +75,7 @@ impl Clock {
 #[expect(clippy::disallowed_methods, reason = "this is the runtime")]
 impl Runtime for Clock {
     fn now(&self) -> Time {
-        Time(self.start.load(SeqCst)).plus(self.monotonic() / 1_000_000)
+        Time(self.start.load(SeqCst)).plus(self.elapsed_millis())
     }
 
     fn monotonic(&self) -> u64 {
@@ -59,6 +87,7 @@ impl Runtime for Clock {
     }
 
     fn sleep(&self, wait: Duration) -> BoxFuture<()> {
+        self.timers.fetch_add(1, SeqCst);
         Box::pin(tokio::time::sleep(wait))
     }
 

@@ -15,10 +15,7 @@ use holdfast_store::journal::record::part_key;
 use holdfast_store::journal::row::Stored;
 use holdfast_store::journal::{Epoch, Unreadable, keys, lists};
 use holdfast_store::reading::{self, PartitionRows, Proof};
-use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
-};
+use holdfast_store::rows::{Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Table, WriteError};
 
 /// Milliseconds by which the clocks of two nodes may differ.
 const CLOCK_SKEW: u64 = 90_000;
@@ -185,8 +182,12 @@ pub(crate) struct Rebased {
     pub base: Time,
 }
 
-impl Rows for Rebased {
-    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+impl RowsLayer for Rebased {
+    fn inner(&self) -> &dyn Rows {
+        &*self.rows
+    }
+
+    fn on_write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         for mutation in &mut batch.mutations {
             // Larger timestamps encode an epoch or a time, and so increase without this adjustment.
             if let Mutation::Put { table, timestamp, .. } | Mutation::Delete { table, timestamp, .. } =
@@ -198,43 +199,5 @@ impl Rows for Rebased {
             }
         }
         self.rows.write(batch)
-    }
-
-    fn admits(&self) -> Option<WriteRejection> {
-        self.rows.admits()
-    }
-
-    fn is_encrypted(&self) -> bool {
-        self.rows.is_encrypted()
-    }
-
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read(slice)
-    }
-
-    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read_all_replicas(slice)
-    }
-
-    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read_committed(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.rows.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.rows.fence(of)
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        self.rows.compare_and_set(table, key, expected, value)
     }
 }

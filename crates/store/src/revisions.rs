@@ -16,10 +16,7 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use crate::journal::keys::number;
 use crate::reading;
-use crate::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
-};
+use crate::rows::{Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Swap, Table, WriteError};
 
 /// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
 pub const REVOCATIONS: Bytes = Bytes::from_static(b"revocations");
@@ -159,40 +156,12 @@ impl Revisions {
     }
 }
 
-impl Rows for Revisions {
-    fn is_encrypted(&self) -> bool {
-        self.rows.is_encrypted()
+impl RowsLayer for Revisions {
+    fn inner(&self) -> &dyn Rows {
+        &*self.rows
     }
 
-    fn admits(&self) -> Option<WriteRejection> {
-        self.rows.admits()
-    }
-
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
-        self.rows.write(batch)
-    }
-
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read(slice)
-    }
-
-    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read_all_replicas(slice)
-    }
-
-    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read_committed(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.rows.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.rows.fence(of)
-    }
-
-    fn compare_and_set(
+    fn on_compare_and_set(
         &self,
         table: Table,
         key: (Bytes, Bytes),

@@ -9,8 +9,8 @@ use bytes::Bytes;
 use holdfast_base::limits::DRILL_SILENCE_MS;
 use holdfast_runtime::Runtime;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, Swap, Table,
+    WriteError, WriteRejection,
 };
 use parking_lot::Mutex;
 
@@ -103,43 +103,35 @@ impl From<Silence> for ReadError {
     }
 }
 
-impl Rows for FaultyStore {
-    fn is_encrypted(&self) -> bool {
-        self.rows.is_encrypted()
+impl RowsLayer for FaultyStore {
+    fn inner(&self) -> &dyn Rows {
+        &*self.rows
     }
 
-    fn admits(&self) -> Option<WriteRejection> {
+    fn on_admits(&self) -> Option<WriteRejection> {
         match self.active_fault() {
             Some(StoreFault::Full) => Some(WriteRejection::Full),
             _ => self.rows.admits(),
         }
     }
 
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+    fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         self.forward(|rows| rows.write(batch))
     }
 
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.forward(|rows| rows.read(slice))
+    fn on_read(&self, slice: Slice, read: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
+        self.forward(move |rows| read(rows, slice))
     }
 
-    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.forward(|rows| rows.read_all_replicas(slice))
-    }
-
-    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.forward(|rows| rows.read_committed(slice))
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.forward(move |rows| rows.check_fence(of))
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+    fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.forward(move |rows| rows.fence(of))
     }
 
-    fn compare_and_set(
+    fn on_compare_and_set(
         &self,
         table: Table,
         key: (Bytes, Bytes),

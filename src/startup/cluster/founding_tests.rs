@@ -11,8 +11,8 @@ use holdfast_decision_log::Location;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, ReadMethod, RowsLayer, Slice, Swap,
+    Table, WriteError,
 };
 use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
@@ -401,31 +401,19 @@ impl BlockingStore {
     }
 }
 
-impl Rows for BlockingStore {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.rows.admits()
+impl RowsLayer for BlockingStore {
+    fn inner(&self) -> &dyn Rows {
+        &*self.rows
     }
 
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
-        self.rows.write(batch)
-    }
-
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+    fn on_read(&self, slice: Slice, read: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
         if slice.table == Table::Config && self.fails_config_reads.load(Ordering::SeqCst) {
             return Box::pin(async { Err(ReadError("injected timeout".into())) });
         }
-        self.rows.read(slice)
+        read(self.inner(), slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.rows.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.rows.fence(of)
-    }
-
-    fn compare_and_set(
+    fn on_compare_and_set(
         &self,
         table: Table,
         key: (Bytes, Bytes),

@@ -2,11 +2,7 @@
 
 use std::sync::Arc;
 
-use bytes::Bytes;
-use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
-};
+use holdfast_store::rows::{Batch, BoxFuture, FenceKey, FenceState, ReadError, Rows, RowsLayer, WriteError};
 
 /// Replaces `Rows::write`.
 type Writing = Box<dyn Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync>;
@@ -43,40 +39,26 @@ impl Through {
     }
 }
 
-impl Rows for Through {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.rows.admits()
+impl RowsLayer for Through {
+    fn inner(&self) -> &dyn Rows {
+        &*self.rows
     }
 
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+    fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         (self.writing)(&self.rows, batch)
     }
 
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         match self.fence_state {
             Some(answer) => Box::pin(async move { Ok(answer) }),
             None => self.rows.check_fence(of),
         }
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+    fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         match self.fenced.clone() {
             Some(answer) => Box::pin(async { answer }),
             None => self.rows.fence(of),
         }
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        self.rows.compare_and_set(table, key, expected, value)
     }
 }

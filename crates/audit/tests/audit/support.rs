@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
-use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
-use holdfast_runtime::{Runtime, SystemRuntime};
+use holdfast_runtime::Runtime;
+use holdfast_runtime::paused::Clock;
 use holdfast_store::rows::doubles::{FaultyRows, Memory};
-use holdfast_store::rows::{BoxFuture, Mutation, Table};
+use holdfast_store::rows::{Mutation, Table};
 
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;
@@ -19,42 +18,6 @@ pub const MARCH: u64 = 1_772_323_200_000;
 
 pub fn session(number: u8) -> SessionId {
     SessionId([number; 16])
-}
-
-/// The wall clock is fixed; sleeps follow Tokio's paused clock.
-pub struct Clock {
-    real: Arc<dyn Runtime>,
-    pub now: AtomicU64,
-}
-
-impl Runtime for Clock {
-    fn now(&self) -> Time {
-        Time(self.now.load(SeqCst))
-    }
-
-    fn monotonic(&self) -> u64 {
-        self.real.monotonic()
-    }
-
-    fn spawn(&self, task: BoxFuture<()>) {
-        self.real.spawn(task);
-    }
-
-    fn sleep(&self, wait: Duration) -> BoxFuture<()> {
-        self.real.sleep(wait)
-    }
-
-    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
-        self.real.spawn_blocking(work);
-    }
-
-    fn terminate(&self, why: &str) {
-        panic!("{why}");
-    }
-
-    fn random(&self) -> u128 {
-        7
-    }
 }
 
 pub struct Node {
@@ -66,13 +29,13 @@ pub struct Node {
 impl Node {
     pub fn start() -> Self {
         let store = Arc::new(FaultyRows::new(Arc::<Memory>::default()));
-        let clock = Arc::new(Clock { real: SystemRuntime::start(), now: AtomicU64::new(MARCH) });
+        let clock = Clock::fixed(Time(MARCH));
         let log = AuditLog::start(store.clone(), clock.clone(), "n1");
         Self { store, clock, log }
     }
 
     pub fn set_time(&self, millis: u64) {
-        self.clock.now.store(millis, SeqCst);
+        self.clock.set(Time(millis));
     }
 
     pub fn live_rows(&self) -> usize {

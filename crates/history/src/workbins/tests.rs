@@ -1,14 +1,12 @@
 //! The layouts of workbins and follow-up lists, and the reads that they cost.
 
-use std::pin::Pin;
-use std::sync::atomic::AtomicU64;
-use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use holdfast_base::types::{JournalId, Seq, WorkbinId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::{FollowUpReason, ParkStage, Parking, Session};
 use holdfast_domain::stored::encode_head;
+use holdfast_runtime::paused::Clock;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::record::put_head;
 use holdfast_store::rows::Batch;
@@ -18,41 +16,17 @@ use super::*;
 
 const DAY: u64 = 86_400_000;
 
-/// A store that counts its reads, and a clock that the test sets.
+/// A store that counts its reads, and a paused clock.
 struct World {
     store: Arc<FaultyRows<Memory>>,
-    now: AtomicU64,
+    clock: Arc<Clock>,
 }
 
-impl Runtime for World {
-    fn now(&self) -> Time {
-        Time(self.now.load(Relaxed))
-    }
-    fn monotonic(&self) -> u64 {
-        self.now().0 * 1_000_000
-    }
-    fn spawn(&self, _: Pin<Box<dyn Future<Output = ()> + Send>>) {
-        unreachable!("a reader starts no task");
-    }
-    fn sleep(&self, _: Duration) -> Pin<Box<dyn Future<Output = ()> + Send>> {
-        unreachable!("a reader does not wait");
-    }
-    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
-        work();
-    }
-    fn terminate(&self, why: &str) {
-        panic!("{why}");
-    }
-    fn random(&self) -> u128 {
-        0
-    }
-}
-
-fn world() -> (Arc<World>, ListReader) {
+fn world() -> (World, ListReader) {
     let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
-    let world = Arc::new(World { store: store.clone(), now: AtomicU64::new(0) });
+    let world = World { store: store.clone(), clock: Clock::starting(Time(0)) };
     let heads = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
-    let reader = ListReader { rows: store, heads, runtime: world.clone(), shared: Arc::default() };
+    let reader = ListReader { rows: store, heads, runtime: world.clock.clone(), shared: Arc::default() };
     (world, reader)
 }
 
@@ -64,8 +38,8 @@ impl World {
     }
 
     /// Lets time pass, and returns the number of reads since the last call.
-    fn pass(&self, millis: u64) -> usize {
-        self.now.fetch_add(millis, Relaxed);
+    async fn pass(&self, millis: u64) -> usize {
+        tokio::time::advance(Duration::from_millis(millis)).await;
         self.store.take_reads().len()
     }
 }
@@ -108,7 +82,7 @@ async fn all(reader: &ListReader, lists: &[List]) -> Vec<SessionId> {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
     let (world, reader) = world();
     for number in 0..40 {
@@ -135,18 +109,18 @@ async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
     assert_eq!(all(&reader, &[List::Workbin(group())]).await, (0..40).map(session).collect::<Vec<_>>());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn any_number_of_desks_cost_one_read_a_second_for_an_empty_list() {
     for (list, first) in [(List::Workbin(group()), 17), (List::FollowUps("a".into()), 1)] {
         let (world, reader) = world();
         for expected in [first, 1, 1] {
             futures_util::future::join_all((0..100).map(|_| all(&reader, std::slice::from_ref(&list)))).await;
-            assert_eq!(world.pass(PAGE_AGE), expected);
+            assert_eq!(world.pass(PAGE_AGE).await, expected);
         }
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn follow_ups_never_age_out_and_resolved_days_are_not_read_again() {
     let (world, reader) = world();
     let lists = ["a", "b"].map(|unit| List::FollowUps(unit.into()));
@@ -154,26 +128,27 @@ async fn follow_ups_never_age_out_and_resolved_days_are_not_read_again() {
         listed(number, ["a", "b"][usize::from(number % 2)], u64::from(number) * DAY, is_open)
     };
     for number in 0..20 {
-        world.put(&head(number, true), follow_up_rows(&head(number, true), world.now())).await;
-        world.pass(DAY);
+        world.put(&head(number, true), follow_up_rows(&head(number, true), world.clock.now())).await;
+        world.pass(DAY).await;
     }
-    world.pass(3_000 * DAY);
+    world.pass(3_000 * DAY).await;
     assert_eq!(all(&reader, &lists).await, (0..20).map(session).collect::<Vec<_>>());
     assert_eq!(reader.count("a").await, Ok(10));
     for number in 1..20 {
         // One delete is lost.
-        let deletes = follow_up_rows(&head(number, false), world.now()).into_iter().filter(|_| number != 4);
+        let deletes =
+            follow_up_rows(&head(number, false), world.clock.now()).into_iter().filter(|_| number != 4);
         world.put(&head(number, false), deletes.collect()).await;
     }
     for _ in 0..3 {
-        world.pass(COUNT_AGE);
+        world.pass(COUNT_AGE).await;
         assert_eq!(all(&reader, &lists).await, [session(0)]);
     }
-    assert_eq!(world.pass(0), 4, "two indexes, one day and one head");
+    assert_eq!(world.pass(0).await, 4, "two indexes, one day and one head");
     // An import writes into a day whose pointer was deleted.
     let late = listed(99, "a", 2 * DAY, true);
-    world.put(&late, follow_up_rows(&late, world.now())).await;
-    world.pass(COUNT_AGE);
+    world.put(&late, follow_up_rows(&late, world.clock.now())).await;
+    world.pass(COUNT_AGE).await;
     assert_eq!(all(&reader, &lists).await, [session(0), session(99)]);
     world.store.write(Batch { mutations: erase_rows(&late) }).await.unwrap();
     assert_eq!(reader.count("a").await, Ok(1));

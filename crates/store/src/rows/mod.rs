@@ -17,6 +17,9 @@ pub mod damage;
 pub mod doubles;
 pub mod embedded;
 pub mod fences;
+mod layer;
+
+pub use layer::{ReadMethod, RowsLayer};
 
 /// A boxed future, so that the traits that return it are object safe.
 pub type BoxFuture<T> = Pin<Box<dyn Future<Output = T> + Send + 'static>>;
@@ -255,6 +258,7 @@ pub enum Swap {
 }
 
 /// A store. Every method may be called from any task, and concurrent writes may be applied in any order.
+/// A wrapper that changes only some calls implements [`RowsLayer`] instead.
 pub trait Rows: Send + Sync + 'static {
     /// Returns the reason for rejecting new input, or `None` if the store can accept it. This does no I/O. An
     /// owner calls it before deciding an input, because the resulting write cannot be abandoned.

@@ -7,10 +7,7 @@ use bytes::Bytes;
 use holdfast_store::reading;
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Embedded, Options, open_at};
-use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
-};
+use holdfast_store::rows::{Batch, BoxFuture, Mutation, Rows, RowsLayer, Table, WriteError, WriteRejection};
 use parking_lot::Mutex;
 
 /// A table, a partition and a clustering key. A partition's tombstone has no clustering key.
@@ -96,35 +93,17 @@ impl Store {
     }
 }
 
-impl Rows for Store {
-    fn write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+impl RowsLayer for Store {
+    fn inner(&self) -> &dyn Rows {
+        &*self.rows
+    }
+
+    fn on_write(&self, mut batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         batch.mutations.retain(|mutation| self.takes_effect(mutation));
         if batch.mutations.is_empty() { Box::pin(std::future::ready(Ok(()))) } else { self.rows.write(batch) }
     }
 
-    fn admits(&self) -> Option<WriteRejection> {
+    fn on_admits(&self) -> Option<WriteRejection> {
         None
-    }
-
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        self.rows.read(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.rows.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.rows.fence(of)
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        self.rows.compare_and_set(table, key, expected, value)
     }
 }

@@ -8,7 +8,7 @@ use holdfast_runtime::watch;
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, Mutation, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, Table, WriteError,
     WriteRejection,
 };
 
@@ -92,12 +92,12 @@ impl Slow {
     }
 }
 
-impl Rows for Slow {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.inner.admits()
+impl RowsLayer for Slow {
+    fn inner(&self) -> &dyn Rows {
+        &*self.inner
     }
 
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+    fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let mut deletes = Vec::new();
         let mut wrote = Vec::new();
         for mutation in &batch.mutations {
@@ -126,7 +126,7 @@ impl Rows for Slow {
         })
     }
 
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+    fn on_read(&self, slice: Slice, read: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
         let step = Step::Reads(slice.table, slice.partition.clone());
         self.done.0.send_modify(|done| done.push(step.clone()));
         let steps = [(step.clone(), self.done.times(&step))];
@@ -135,25 +135,7 @@ impl Rows for Slow {
         let inner = self.inner.clone();
         Box::pin(async move {
             turn.await;
-            if fails { Err(ReadError("not this time".into())) } else { inner.read(slice).await }
+            if fails { Err(ReadError("not this time".into())) } else { read(&*inner, slice).await }
         })
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.inner.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.inner.fence(of)
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        self.inner.compare_and_set(table, key, expected, value)
     }
 }

@@ -3,11 +3,7 @@
 use std::pin::pin;
 use std::sync::Arc;
 
-use bytes::Bytes;
-use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
-};
+use holdfast_store::rows::{BoxFuture, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice};
 use tokio::sync::{mpsc, oneshot};
 
 const READS_MAX: usize = 2_048;
@@ -23,40 +19,18 @@ pub fn lockstep(rows: Arc<dyn Rows>) -> Arc<dyn Rows> {
     Arc::new(Lockstep(rows))
 }
 
-impl Rows for Lockstep {
-    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        let read = self.0.read(slice);
+impl RowsLayer for Lockstep {
+    fn inner(&self) -> &dyn Rows {
+        &*self.0
+    }
+
+    fn on_read(&self, slice: Slice, read: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
+        let read = read(self.inner(), slice);
         let Ok(held) = HELD.try_with(Clone::clone) else { return read };
         let (sender, result) = oneshot::channel();
         let complete: BoxFuture<()> = Box::pin(async move { drop(sender.send(read.await)) });
         assert!(held.try_send(complete).is_ok(), "too many reads at once");
         Box::pin(async move { result.await.expect("a completed read") })
-    }
-
-    fn admits(&self) -> Option<WriteRejection> {
-        self.0.admits()
-    }
-
-    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
-        self.0.write(batch)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.0.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.0.fence(of)
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        self.0.compare_and_set(table, key, expected, value)
     }
 }
 

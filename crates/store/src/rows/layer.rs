@@ -1,0 +1,98 @@
+//! A store wrapper that defines only the calls that it changes.
+
+use bytes::Bytes;
+
+use super::{
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    WriteRejection,
+};
+
+/// [`Rows::read`], [`Rows::read_all_replicas`] or [`Rows::read_committed`].
+pub type ReadMethod = fn(&dyn Rows, Slice) -> BoxFuture<Result<Page, ReadError>>;
+
+/// A wrapper that implements [`Rows`] by forwarding to [`Self::inner`], except for the `on_` methods that it
+/// overrides. Encryption implements [`Rows`] itself, so that a new method cannot bypass it by default.
+pub trait RowsLayer: Send + Sync + 'static {
+    /// The wrapped store.
+    fn inner(&self) -> &dyn Rows;
+
+    /// Handles [`Rows::admits`].
+    fn on_admits(&self) -> Option<WriteRejection> {
+        self.inner().admits()
+    }
+
+    /// Handles [`Rows::write`].
+    fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+        self.inner().write(batch)
+    }
+
+    /// Handles all three kinds of read, so that none bypasses the layer. `read` is the one that was called.
+    fn on_read(&self, slice: Slice, read: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
+        read(self.inner(), slice)
+    }
+
+    /// Handles [`Rows::check_fence`].
+    fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        self.inner().check_fence(of)
+    }
+
+    /// Handles [`Rows::fence`].
+    fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.inner().fence(of)
+    }
+
+    /// Handles [`Rows::compare_and_set`].
+    fn on_compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> BoxFuture<Result<Swap, WriteError>> {
+        self.inner().compare_and_set(table, key, expected, value)
+    }
+}
+
+impl<L: RowsLayer> Rows for L {
+    fn admits(&self) -> Option<WriteRejection> {
+        self.on_admits()
+    }
+
+    fn is_encrypted(&self) -> bool {
+        self.inner().is_encrypted()
+    }
+
+    fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+        self.on_write(batch)
+    }
+
+    fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+        self.on_read(slice, |rows, slice| rows.read(slice))
+    }
+
+    fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+        self.on_read(slice, |rows, slice| rows.read_all_replicas(slice))
+    }
+
+    fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+        self.on_read(slice, |rows, slice| rows.read_committed(slice))
+    }
+
+    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        self.on_check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.on_fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> BoxFuture<Result<Swap, WriteError>> {
+        self.on_compare_and_set(table, key, expected, value)
+    }
+}
