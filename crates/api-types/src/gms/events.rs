@@ -185,7 +185,6 @@ impl VisibleParties {
 
 /// Returns the GMS type, the party and the text of an event's entry. The party is `None` if the entry is
 /// attributed to the event's author.
-#[deny(clippy::wildcard_enum_match_arm)]
 fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str>)> {
     Some(match kind {
         EventKind::Joined(party) => ("ParticipantJoined", Some(party.id), None),
@@ -199,43 +198,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         // These two entries have no text, because the flow sends the text as a separate message.
         EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
         EventKind::Closed { why: CloseReason::Idle, .. } => ("IdleClose", None, Some("")),
-        EventKind::Notice(Notice::Read(_))
-        | EventKind::Created(_)
-        | EventKind::Away { .. }
-        | EventKind::Back(_)
-        | EventKind::Data { .. }
-        | EventKind::Step { .. }
-        | EventKind::Queued { .. }
-        | EventKind::Offered { .. }
-        | EventKind::OfferEnded { .. }
-        | EventKind::Assigned { .. }
-        | EventKind::Concluded { .. }
-        | EventKind::Transferred(_)
-        | EventKind::Disposition { .. }
-        | EventKind::Note { .. }
-        | EventKind::Closed { .. }
-        | EventKind::Stopped { .. }
-        | EventKind::Settled { .. }
-        | EventKind::Identified(_)
-        | EventKind::ConsultRequested(_)
-        | EventKind::ConsultOffered(_)
-        | EventKind::ConsultOfferEnded(_)
-        | EventKind::ConsultAccepted(_)
-        | EventKind::ConsultEnded(_)
-        | EventKind::Parked(_)
-        | EventKind::Unparked(_)
-        | EventKind::TagsChanged(_)
-        | EventKind::ReplyDeadlineMissed(_)
-        | EventKind::FollowUpResolved(_)
-        | EventKind::InboxChanged(_)
-        | EventKind::Seen(_)
-        | EventKind::Completing(_)
-        | EventKind::CompletionCanceled
-        | EventKind::Linked(_)
-        | EventKind::RuleApplied(_)
-        | EventKind::Action(_)
-        | holdfast_domain::session::event::messaging_event!()
-        | EventKind::Unknown(_) => return None,
+        _ => return None,
     })
 }
 

@@ -57,13 +57,9 @@ impl Xml {
         }
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no element")]
     fn element(&mut self, xml: &mut Out<'_>, event: &Event, staff: bool) -> io::Result<()> {
         let common = CommonAttributes::new(event, self.started);
-        if let EventKind::MessageDeleted(deleted) = &event.what {
-            let name = if deleted.retracted { "message-retracted" } else { "message-unsent" };
-            let data = [("message-event".into(), deleted.seq.to_string())].into();
-            return common.notice(xml, "SYS_COMMAND", name, &data);
-        }
         match &event.what {
             EventKind::Created(init) => {
                 self.data = visible(init, staff);
@@ -90,41 +86,12 @@ impl Xml {
             ),
             EventKind::IdleAlert { .. } => common.notice(xml, "IDLE_CONTROL_ALERT", "", &BTreeMap::new()),
             EventKind::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
-            EventKind::Away { .. }
-            | EventKind::Back(_)
-            | EventKind::Data { .. }
-            | EventKind::Step { .. }
-            | EventKind::Queued { .. }
-            | EventKind::Offered { .. }
-            | EventKind::OfferEnded { .. }
-            | EventKind::Assigned { .. }
-            | EventKind::Concluded { .. }
-            | EventKind::Transferred(_)
-            | EventKind::Disposition { .. }
-            | EventKind::Note { .. }
-            | EventKind::Closed { .. }
-            | EventKind::Stopped { .. }
-            | EventKind::Settled { .. }
-            | EventKind::Identified(_)
-            | EventKind::ConsultRequested(_)
-            | EventKind::ConsultOffered(_)
-            | EventKind::ConsultOfferEnded(_)
-            | EventKind::ConsultAccepted(_)
-            | EventKind::ConsultEnded(_)
-            | EventKind::Parked(_)
-            | EventKind::Unparked(_)
-            | EventKind::TagsChanged(_)
-            | EventKind::ReplyDeadlineMissed(_)
-            | EventKind::FollowUpResolved(_)
-            | EventKind::InboxChanged(_)
-            | EventKind::Seen(_)
-            | EventKind::Completing(_)
-            | EventKind::CompletionCanceled
-            | EventKind::Linked(_)
-            | EventKind::RuleApplied(_)
-            | EventKind::Action(_)
-            | holdfast_domain::session::event::messaging_event!()
-            | EventKind::Unknown(_) => Ok(()),
+            EventKind::MessageDeleted(deleted) => {
+                let name = if deleted.retracted { "message-retracted" } else { "message-unsent" };
+                let data = [("message-event".into(), deleted.seq.to_string())].into();
+                common.notice(xml, "SYS_COMMAND", name, &data)
+            }
+            _ => Ok(()),
         }
     }
 }

@@ -212,6 +212,7 @@ impl TranscriptBuilder {
         if self.reader.is_some() { message.new_text() } else { message.main_text() }
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no entry")]
     fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
         let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
         let (text, kind) = match &event.what {
@@ -229,45 +230,7 @@ impl TranscriptBuilder {
                 return None;
             }
             EventKind::Action(action) => return self.action_entry(event, action),
-            EventKind::Notice(Notice::Custom { .. } | Notice::Read(_))
-            | EventKind::Created(_)
-            | EventKind::Left { .. }
-            | EventKind::Away { .. }
-            | EventKind::Back(_)
-            | EventKind::Data { .. }
-            | EventKind::Step { .. }
-            | EventKind::Queued { .. }
-            | EventKind::Offered { .. }
-            | EventKind::OfferEnded { .. }
-            | EventKind::Assigned { .. }
-            | EventKind::Concluded { .. }
-            | EventKind::Transferred(_)
-            | EventKind::Disposition { .. }
-            | EventKind::Note { .. }
-            | EventKind::IdleAlert { .. }
-            | EventKind::Closed { .. }
-            | EventKind::Stopped { .. }
-            | EventKind::FileGone { .. }
-            | EventKind::Settled { .. }
-            | EventKind::Identified(_)
-            | EventKind::ConsultRequested(_)
-            | EventKind::ConsultOffered(_)
-            | EventKind::ConsultOfferEnded(_)
-            | EventKind::ConsultAccepted(_)
-            | EventKind::ConsultEnded(_)
-            | EventKind::Parked(_)
-            | EventKind::Unparked(_)
-            | EventKind::TagsChanged(_)
-            | EventKind::ReplyDeadlineMissed(_)
-            | EventKind::FollowUpResolved(_)
-            | EventKind::InboxChanged(_)
-            | EventKind::Seen(_)
-            | EventKind::Completing(_)
-            | EventKind::CompletionCanceled
-            | EventKind::Linked(_)
-            | EventKind::RuleApplied(_)
-            | holdfast_domain::session::event::messaging_event!()
-            | EventKind::Unknown(_) => return None,
+            _ => return None,
         };
         let is_visible = match event.audience {
             Audience::All => true,
