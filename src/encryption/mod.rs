@@ -6,13 +6,11 @@ mod source;
 mod vault;
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_base::limits;
 use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
 use holdfast_encryption::rows::{Encrypted, MARKER, RowCipher};
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Backoff, Runtime};
 use holdfast_store::cluster_rows::{self, Cluster};
 use holdfast_store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
 
@@ -75,7 +73,7 @@ pub(super) async fn open_for_node(
     runtime: &Arc<dyn Runtime>,
     lifecycle: &Lifecycle,
 ) -> Result<OpenStore, KeyError> {
-    let (mut pause, longest) = limits::START_AGAIN_MS;
+    let mut backoff = Backoff::STARTUP;
     loop {
         let error = match open_or_create(&settings.encryption, &store).await {
             Ok(opened) => {
@@ -100,8 +98,7 @@ pub(super) async fn open_for_node(
         };
         tracing::warn!(%error, "cannot open the store yet; retrying");
         lifecycle.wait_for(Some(error.to_string()));
-        runtime.sleep(Duration::from_millis(pause)).await;
-        pause = (pause * 2).min(longest);
+        runtime.sleep(backoff.next_delay()).await;
     }
 }
 

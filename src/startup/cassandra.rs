@@ -12,7 +12,7 @@ use holdfast_cassandra::preflight::racks::Placement;
 use holdfast_cassandra::preflight::{self, ClusterConfig, Facts, Severity};
 use holdfast_cassandra::{Cassandra, Check, schema};
 use holdfast_encryption::rows::RowCipher;
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Backoff, Runtime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
@@ -152,7 +152,7 @@ impl Starting<'_> {
         lifecycle: &Lifecycle,
         cipher: Option<&RowCipher>,
     ) -> anyhow::Result<Facts> {
-        let (mut pause, longest) = limits::START_AGAIN_MS;
+        let mut backoff = Backoff::STARTUP;
         loop {
             self.wait_until_reachable(rejection, lifecycle).await?;
             match self.checked(cipher).await {
@@ -163,8 +163,7 @@ impl Starting<'_> {
                     lifecycle.wait_for(Some(error));
                 }
             }
-            self.runtime.sleep(Duration::from_millis(pause)).await;
-            pause = (pause * 2).min(longest);
+            self.runtime.sleep(backoff.next_delay()).await;
         }
     }
 

@@ -1,11 +1,9 @@
 //! A store that logs its compare-and-set writes and articles. Credentials, configuration, opt-outs, holds and
 //! erasure requests change in no other way, so their writers need not know of the log.
 
-use std::time::Duration;
-
 use bytes::Bytes;
 use holdfast_base::types::Time;
-use holdfast_runtime::oneshot;
+use holdfast_runtime::{Backoff, oneshot};
 use holdfast_store::rows::{
     Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Slice, Swap, Table, WriteError,
 };
@@ -95,10 +93,9 @@ impl DecisionLog {
 
     /// A retry that finds the change in place writes nothing, so it is logged here.
     async fn resolve(self, at: Time, change: RowChange) {
-        let mut pause = Duration::ZERO;
+        let mut backoff = Backoff::new(RETRY.0, RETRY.1);
         for _ in 0..RESOLVE_ATTEMPTS {
-            pause = (pause * 2).clamp(RETRY.0, RETRY.1);
-            self.0.runtime.sleep(pause).await;
+            self.0.runtime.sleep(backoff.next_delay()).await;
             let Ok(stored) = change.stored(&*self.0.rows).await else { continue };
             if stored.as_ref() == Some(&change.value) {
                 self.record_at(at, &Decision::RowChanged { change }).await;

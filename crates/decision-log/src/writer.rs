@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_runtime::{Runtime, oneshot, watch};
+use holdfast_runtime::{Backoff, Runtime, oneshot, watch};
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::{Batch, Rows};
 use holdfast_store::status::StatusCell;
@@ -197,14 +197,14 @@ impl Shared {
     }
 
     async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {
-        let mut pause = RETRY.0;
+        let mut backoff = Backoff::new(RETRY.0, RETRY.1);
         let mut has_receipt = false;
         while let Err(error) = self.attempt(log, name, content, &mut has_receipt).await {
+            let pause = backoff.next_delay();
             if pause == RETRY.0 {
                 tracing::warn!(%error, "a decision is not logged yet; retrying");
             }
             self.runtime.sleep(pause).await;
-            pause = (pause * 2).min(RETRY.1);
         }
         self.is_slow.store(false, Relaxed);
     }

@@ -1,6 +1,7 @@
 //! Workers, journals and the API use only [`Runtime`] for time, randomness, tasks and sleeping, so that a
 //! whole cluster can run in one deterministic simulation.
 
+mod backoff;
 #[cfg(any(test, feature = "test-util"))]
 pub mod paused;
 
@@ -13,6 +14,8 @@ use holdfast_base::limits;
 use holdfast_base::types::Time;
 use parking_lot::Mutex;
 pub use tokio::sync::{mpsc, oneshot, watch};
+
+pub use self::backoff::Backoff;
 
 /// The exit code after an unrecoverable internal failure.
 pub const EXIT_GAVE_UP: i32 = 71;

@@ -382,3 +382,27 @@ pub async fn rows(
 fn unreadable(error: Unreadable) -> ReadError {
     ReadError(error.to_string())
 }
+
+/// The first of an agent's runs, from `from` on, that fails the test. All runs that pass must precede all
+/// that fail. This is a galloping search: it doubles its step, and then halves it.
+///
+/// # Errors
+/// The test returned an error.
+pub async fn first_failing_run<E, F: Future<Output = Result<bool, E>>>(
+    from: u32,
+    test: impl Fn(u32) -> F,
+) -> Result<u32, E> {
+    let mut first = from;
+    let mut step = 1_u32;
+    let mut is_bounded = false;
+    while step > 0 {
+        let Some(next) = first.checked_add(step) else { break };
+        if test(next - 1).await? {
+            first = next;
+        } else {
+            is_bounded = true;
+        }
+        step = if is_bounded { step / 2 } else { step.saturating_mul(2) };
+    }
+    Ok(first)
+}

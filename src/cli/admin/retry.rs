@@ -29,7 +29,16 @@ pub(in crate::cli) async fn with_retries<T, F: Future<Output = anyhow::Result<T>
     is_retried: impl Fn(&anyhow::Error) -> bool,
     request: impl Fn() -> F,
 ) -> anyhow::Result<T> {
-    for pause in PAUSES {
+    retry(&PAUSES, is_retried, request).await
+}
+
+/// Retries once after each of the pauses, which are in milliseconds.
+pub(in crate::cli) async fn retry<T, F: Future<Output = anyhow::Result<T>>>(
+    pauses: &[u64],
+    is_retried: impl Fn(&anyhow::Error) -> bool,
+    request: impl Fn() -> F,
+) -> anyhow::Result<T> {
+    for &pause in pauses {
         match request().await {
             Err(error) if is_retried(&error) => {
                 SystemRuntime::start().sleep(Duration::from_millis(pause)).await

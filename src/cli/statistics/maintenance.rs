@@ -8,6 +8,7 @@ use clap::Args;
 use holdfast_runtime::SystemRuntime;
 use indicatif::ProgressBar;
 
+use crate::cli::admin::retry::retry;
 use crate::cli::remote::Node;
 use crate::cli::routing::progress;
 use crate::cli::{Remote, UsageError};
@@ -19,10 +20,8 @@ const CHECK: &str = "/statistics/check";
 
 /// The interval at which the progress of a rebuild is polled.
 const POLL_EVERY: Duration = Duration::from_millis(250);
-/// How many times a failed request is retried in the middle of a command. `RETRY_AFTER` is the delay between
-/// attempts.
-const RETRIES: u32 = 5;
-const RETRY_AFTER: Duration = Duration::from_secs(2);
+/// The pauses, in milliseconds, before retries of a request that fails in the middle of a command.
+const PAUSES: [u64; 5] = [2_000; 5];
 /// A check ends after this many differences.
 const DIFFERENCES_MAX: usize = 100_000;
 
@@ -91,7 +90,7 @@ pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
         anyhow::ensure!(printed.len() < DIFFERENCES_MAX, "stopped after {} differences", printed.len());
         let Some(cursor) = page.cursor else { break };
         let query = [("from", from.as_str()), ("to", to.as_str()), ("cursor", cursor.as_str())];
-        page = with_retries(|| node.get(CHECK, &query)).await?;
+        page = retry(&PAUSES, |_| true, || node.get(CHECK, &query)).await?;
     }
     drop(bar);
     eprintln!("Journals checked: {}. Differences: {}.", page.progress.journals, printed.len());
@@ -105,7 +104,7 @@ pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
     let bar = progress(None, "journals");
     let runtime = SystemRuntime::start();
     loop {
-        let status: Status = with_retries(|| node.get(STATUS, &[])).await.context(
+        let status: Status = retry(&PAUSES, |_| true, || node.get(STATUS, &[])).await.context(
             "the rebuild continues, but its progress is unknown; run `holdfast statistics status`",
         )?;
         let Some(rebuild) = status.rebuilds.into_iter().find(|rebuild| rebuild.id == requested.id) else {
@@ -123,17 +122,4 @@ pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
 fn show(bar: &ProgressBar, progress: &Activity) {
     bar.set_position(progress.journals);
     bar.set_message(format!("journals; {}", progress.activity));
-}
-
-/// Retries a failed request, so that a takeover or a node restart does not abort a long-running command.
-async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
-    request: impl Fn() -> F,
-) -> anyhow::Result<T> {
-    for _ in 0..RETRIES {
-        if let Ok(response) = request().await {
-            return Ok(response);
-        }
-        SystemRuntime::start().sleep(RETRY_AFTER).await;
-    }
-    request().await
 }

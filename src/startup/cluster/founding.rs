@@ -19,7 +19,7 @@ use anyhow::{Context as _, bail};
 use holdfast_base::limits;
 use holdfast_cluster::transport::Peer;
 use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Backoff, Runtime};
 use holdfast_shard::generation::{self, GenerationError};
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster_node};
 use holdfast_store::cluster_rows::Cluster as Row;
@@ -118,7 +118,7 @@ impl Founding<'_> {
         ports: Ports,
         identity: NodeIdentity,
     ) -> Result<ClusterNode, StartError> {
-        let (mut backoff, longest) = limits::START_AGAIN_MS;
+        let mut backoff = Backoff::STARTUP;
         let mut retries = 0;
         loop {
             match start_cluster_node(
@@ -136,8 +136,7 @@ impl Founding<'_> {
                     return started;
                 }
             }
-            self.runtime.sleep(Duration::from_millis(backoff)).await;
-            backoff = (backoff * 2).min(longest);
+            self.runtime.sleep(backoff.next_delay()).await;
             retries += 1;
         }
     }

@@ -13,7 +13,7 @@ pub(super) use edges::Edges;
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Incarnation, Map, NodeName, State};
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Backoff, Runtime};
 use reqwest::Method;
 use serde_json::json;
 
@@ -65,7 +65,7 @@ impl Pods {
     async fn watch_nodes(self: Arc<Self>, (runtime, cluster): (Arc<dyn Runtime>, Cluster)) {
         let mut changed = cluster.changed();
         let mut reported = BTreeSet::new();
-        let mut rest = limits::REST;
+        let mut backoff = Backoff::from_millis(limits::REST, limits::REJOIN_BACKOFF_MAX);
         loop {
             changed.mark_unchanged();
             let map = cluster.map();
@@ -81,13 +81,12 @@ impl Pods {
                 }
             }
             if is_done {
-                rest = limits::REST;
+                backoff.reset();
                 if changed.changed().await.is_err() {
                     return;
                 }
             } else {
-                runtime.sleep(Duration::from_millis(rest)).await;
-                rest = (rest * 2).min(limits::REJOIN_BACKOFF_MAX);
+                runtime.sleep(backoff.next_delay()).await;
             }
         }
     }
@@ -98,7 +97,7 @@ impl Pods {
         (runtime, cluster): (Arc<dyn Runtime>, Cluster),
         edges: Arc<Edges>,
     ) {
-        let mut rest = limits::REST;
+        let mut backoff = Backoff::from_millis(limits::REST, limits::REJOIN_BACKOFF_MAX);
         loop {
             runtime.sleep(Duration::from_millis(limits::EDGE_BEAT)).await;
             let silent = edges.silent();
@@ -111,10 +110,9 @@ impl Pods {
                 }
             }
             if is_done {
-                rest = limits::REST;
+                backoff.reset();
             } else {
-                runtime.sleep(Duration::from_millis(rest)).await;
-                rest = (rest * 2).min(limits::REJOIN_BACKOFF_MAX);
+                runtime.sleep(backoff.next_delay()).await;
             }
         }
     }

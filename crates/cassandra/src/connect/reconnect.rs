@@ -6,6 +6,7 @@ use std::sync::atomic::Ordering::{Acquire, Relaxed};
 use std::time::Duration;
 
 use holdfast_base::limits;
+use holdfast_runtime::Backoff;
 use holdfast_store::rows::FenceKey;
 use scylla::observability::history::HistoryListener;
 
@@ -20,13 +21,13 @@ const PROBE_KEY: FenceKey = FenceKey { generation: 0, number: 0 };
 
 /// Runs until the store is closed.
 pub(crate) async fn maintain_session(shared: Arc<Shared>) {
-    let mut wait = limits::CASSANDRA_RECONNECT_MS;
+    let mut backoff =
+        Backoff::from_millis(limits::CASSANDRA_RECONNECT_MS, limits::CASSANDRA_RECONNECT_MAX_MS);
     while !shared.closing.load(Acquire) {
         if connected(&shared).await {
-            wait = limits::CASSANDRA_RECONNECT_MS;
+            backoff.reset();
         } else {
-            pause(&shared, wait).await;
-            wait = (wait * 2).min(limits::CASSANDRA_RECONNECT_MAX_MS);
+            shared.runtime.sleep(backoff.next_delay()).await;
         }
         if let Some(link) = shared.link.load_full() {
             // The driver reconnects by itself, which is usually faster than a new session.
@@ -77,7 +78,7 @@ async fn establish(shared: &Arc<Shared>) -> Result<Link, ConnectError> {
 /// servers' addresses may have changed.
 async fn monitor(shared: &Arc<Shared>, link: &Link) {
     while !shared.closing.load(Acquire) {
-        pause(shared, limits::CASSANDRA_PULSE_MS).await;
+        shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_PULSE_MS)).await;
         let connections = link.session.get_metrics().get_total_connections();
         shared.stats.connections.store(i64::try_from(connections).unwrap_or(i64::MAX), Relaxed);
         let (open, silent) = {
@@ -93,8 +94,4 @@ async fn monitor(shared: &Arc<Shared>, link: &Link) {
             return;
         }
     }
-}
-
-async fn pause(shared: &Arc<Shared>, millis: u64) {
-    shared.runtime.sleep(Duration::from_millis(millis)).await;
 }

@@ -23,6 +23,7 @@ use std::time::Duration;
 
 use futures_util::future::join;
 use holdfast_base::types::{JournalId, Time};
+use holdfast_runtime::Backoff;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::erasure::Eraser;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
@@ -142,15 +143,16 @@ impl Job {
 struct Retry {
     at: Duration,
     pause: Duration,
+    failures: u32,
 }
 
 impl Retry {
     /// Doubles the pause. Only a failure that has lasted for about a minute is logged.
     fn after_failure(self, now: Duration, what: &str, error: &PrivacyError) -> Self {
-        let pause = (self.pause * 2).clamp(TICK, RETRY_MAX);
+        let pause = Backoff::new(TICK, RETRY_MAX).delay(self.failures);
         if pause == RETRY_MAX {
             tracing::warn!(%error, "{what} is delayed; retrying");
         }
-        Self { at: now + pause, pause }
+        Self { at: now + pause, pause, failures: self.failures.saturating_add(1) }
     }
 }

@@ -327,19 +327,10 @@ impl Privacy {
 
     /// Days are committed oldest first and without gaps, so the markers are searched by doubling and halving.
     async fn first_unerased_day(&self, agent: &AgentId) -> Result<u32> {
-        let mut first = 1_u32;
-        let mut step = 1_u32;
-        let mut is_bounded = false;
-        while step > 0 {
-            let Some(next) = first.checked_add(step) else { break };
-            if matches!(self.day_proof(agent, next - 1).await?, Some(Proof::Erased(_))) {
-                first = next;
-            } else {
-                is_bounded = true;
-            }
-            step = if is_bounded { step / 2 } else { step.saturating_mul(2) };
-        }
-        Ok(first)
+        let is_erased = move |run: u32| async move {
+            self.day_proof(agent, run).await.map(|proof| matches!(proof, Some(Proof::Erased(_))))
+        };
+        reading::first_failing_run(1, is_erased).await
     }
 
     async fn day_proof(&self, agent: &AgentId, run: u32) -> Result<Option<Proof>> {

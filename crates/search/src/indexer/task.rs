@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_runtime::{Runtime, SteadyClock, watch};
+use holdfast_runtime::{Backoff, Runtime, SteadyClock, watch};
 use holdfast_shard_api::background::JournalSource;
 use holdfast_store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::rows::ReadError;
@@ -101,7 +101,7 @@ impl Context {
             self.runtime.sleep(CONFIG_PAUSE).await;
         }
         self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
-        let mut backoff = Duration::ZERO;
+        let mut backoff = Backoff::new(PAUSE, REOPEN_MAX);
         let mut is_replaced = false;
         loop {
             let opened_at = self.runtime.monotonic();
@@ -117,8 +117,10 @@ impl Context {
             }
             self.close().await;
             let has_worked = Duration::from_nanos(self.runtime.monotonic() - opened_at) > REOPEN_MAX;
-            backoff = if has_worked { PAUSE } else { (backoff * 2).clamp(PAUSE, REOPEN_MAX) };
-            self.runtime.sleep(backoff).await;
+            if has_worked {
+                backoff.reset();
+            }
+            self.runtime.sleep(backoff.next_delay()).await;
         }
     }
 

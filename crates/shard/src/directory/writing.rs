@@ -1,11 +1,9 @@
 //! Stores contact rows. Profiles and links hold their own write timestamp, the *stamp*: the epoch, and a
 //! count of that row's writes in the epoch. Rows that depend on a profile or a link take its stamp.
 
-use std::time::Duration;
-
-use holdfast_base::limits;
 use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_domain::contact::{Contact, Link, Profile, SessionFacts};
+use holdfast_runtime::Backoff;
 use holdfast_store::contacts::rows;
 use holdfast_store::journal::lists::{K_MAX, stamp};
 use holdfast_store::rows::{Batch, Mutation};
@@ -30,10 +28,9 @@ impl Directory {
         if mutations.is_empty() {
             return;
         }
-        let mut backoff = limits::REWRITE_AFTER;
+        let mut backoff = Backoff::STORE;
         while self.services.rows.write(Batch { mutations: mutations.clone() }).await.is_err() {
-            self.services.runtime.sleep(Duration::from_millis(backoff)).await;
-            backoff = (backoff * 2).min(limits::REWRITE_MAX);
+            self.services.runtime.sleep(backoff.next_delay()).await;
         }
     }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use holdfast_base::limits;
+use holdfast_runtime::Backoff;
 
 /// Limits the rate of fence checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,7 +124,7 @@ impl CheckOrder {
     pub fn record_failure(&mut self, number: u64, now: u64) {
         self.pending_checks.remove(&number);
         let (failed, _) = self.failed;
-        let pause = limits::REWRITE_AFTER.saturating_mul(1 << failed.min(10)).min(limits::REWRITE_MAX);
-        self.failed = (failed.saturating_add(1), now.saturating_add(pause * 1_000_000));
+        let pause = u64::try_from(Backoff::STORE.delay(failed).as_nanos()).unwrap_or(u64::MAX);
+        self.failed = (failed.saturating_add(1), now.saturating_add(pause));
     }
 }

@@ -12,7 +12,7 @@ use futures_util::FutureExt as _;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_base::limits;
 use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus};
-use holdfast_runtime::{mpsc, watch};
+use holdfast_runtime::{Backoff, mpsc, watch};
 use holdfast_shard_api::nodes::{Method, Peers};
 use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_shard_api::request::Request;
@@ -259,11 +259,10 @@ impl RunningIncarnation {
         let runtime = self.services.runtime.clone();
         let of = rows::FenceKey { generation, number: incarnation.0 };
         self.jobs.push(Box::pin(async move {
-            let mut pause = limits::REWRITE_AFTER;
+            let mut backoff = Backoff::STORE;
             while let Err(error) = rows.fence(of).await {
                 tracing::warn!(incarnation = incarnation.0, %error, "the outcome of a fence write is unknown; retrying");
-                runtime.sleep(Duration::from_millis(pause)).await;
-                pause = (pause * 2).min(limits::REWRITE_MAX);
+                runtime.sleep(backoff.next_delay()).await;
             }
             JobResult::Fenced(incarnation)
         }));

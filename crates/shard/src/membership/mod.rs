@@ -28,7 +28,7 @@ use futures_util::future::{Either, select};
 pub use health_watch::HealthWatch;
 use holdfast_base::limits;
 use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
-use holdfast_runtime::{Runtime, mpsc, oneshot, watch};
+use holdfast_runtime::{Backoff, Runtime, mpsc, oneshot, watch};
 use holdfast_shard_api::nodes::{Peers, Timeout};
 use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_store::rows;
@@ -79,8 +79,7 @@ impl RejoinBackoff {
         self.short =
             if lasted < Duration::from_millis(limits::SHORT_INCARNATION) { self.short + 1 } else { 0 };
         let Some(doublings) = self.short.checked_sub(2) else { return Duration::ZERO };
-        let rest = limits::REST.saturating_mul(1 << doublings.min(10)).min(limits::REJOIN_BACKOFF_MAX);
-        Duration::from_millis(rest)
+        Backoff::from_millis(limits::REST, limits::REJOIN_BACKOFF_MAX).delay(doublings)
     }
 }
 

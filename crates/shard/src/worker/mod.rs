@@ -44,7 +44,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::OutboundId;
 use holdfast_domain::session::event::{CallOutcome, Event, Identified};
 use holdfast_history::reading::Opened;
-use holdfast_runtime::{SteadyClock, mpsc, oneshot};
+use holdfast_runtime::{Backoff, SteadyClock, mpsc, oneshot};
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messages::{ToMatchmaker, ToSession, WorkerMessage};
 use holdfast_shard_api::outbound::Answer;
@@ -485,5 +485,5 @@ impl Worker {
 
 /// The delay before the next attempt of a write or read that has failed `tries` times.
 fn backoff(tries: u32) -> Duration {
-    Duration::from_millis(limits::REWRITE_AFTER.saturating_mul(1 << tries.min(10)).min(limits::REWRITE_MAX))
+    Backoff::STORE.delay(tries)
 }

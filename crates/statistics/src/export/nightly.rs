@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use holdfast_base::types::Time;
+use holdfast_runtime::Backoff;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob};
 use holdfast_store::rows::Batch;
@@ -33,7 +33,7 @@ const SETTLED_AFTER: u64 = 15 * 60_000;
 const PART_BYTES: usize = 16 << 20;
 const SUCCESS: &str = "_SUCCESS";
 /// The pause between checks starts short, and doubles up to a minute. Failed runs are retried the same way.
-const PAUSE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(60));
+const BACKOFF: Backoff = Backoff::from_millis(250, 60_000);
 const EPOCH: Date = date(1970, 1, 1);
 
 /// A directory or bucket. Paths have `/` between their parts, and errors are for the log.
@@ -84,7 +84,7 @@ impl MaintenanceJob for NightlyExport {
         Box::pin(async move {
             let _running = Running;
             let runtime = job.source.runtime();
-            let mut pause = PAUSE.0;
+            let mut backoff = BACKOFF;
             let mut completed_at = runtime.now();
             loop {
                 if let Err(error) = job.check(&*lease, &mut completed_at).await {
@@ -93,8 +93,7 @@ impl MaintenanceJob for NightlyExport {
                 // Never 0, which means that this node does not run the export.
                 let age = (runtime.now().since(completed_at) / 1_000).max(1);
                 holdfast_metrics::reports().export_age.set(age.cast_signed());
-                runtime.sleep(pause).await;
-                pause = (pause * 2).min(PAUSE.1);
+                runtime.sleep(backoff.next_delay()).await;
             }
         })
     }

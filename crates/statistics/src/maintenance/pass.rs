@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Backoff, Runtime};
 use holdfast_shard_api::background::Lease;
 use holdfast_store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
 
@@ -30,21 +30,20 @@ const FIRST_PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(10);
 
 /// The pauses between the attempts of one operation.
-pub(super) struct Backoff(Duration);
+pub(super) struct LoggedBackoff(Backoff);
 
-impl Backoff {
+impl LoggedBackoff {
     /// Starts with the shortest pause.
     pub const fn new() -> Self {
-        Self(FIRST_PAUSE)
+        Self(Backoff::new(FIRST_PAUSE, LONGEST_PAUSE))
     }
 
     /// Only a failure that has lasted for some seconds is logged.
     pub fn pause(&mut self, runtime: &dyn Runtime, error: impl Display) -> BoxFuture<()> {
-        let pause = self.0;
+        let pause = self.0.next_delay();
         if pause == LONGEST_PAUSE {
             tracing::warn!(%error, "statistics are delayed; retrying");
         }
-        self.0 = (pause * 2).min(LONGEST_PAUSE);
         runtime.sleep(pause)
     }
 }
@@ -135,7 +134,7 @@ impl Writer {
         mut cached: Option<DayRollups>,
         quarters: &[Quarter],
     ) -> DayRollups {
-        let mut backoff = Backoff::new();
+        let mut backoff = LoggedBackoff::new();
         loop {
             let attempt = async {
                 let mut rollups = match cached.take() {
@@ -168,7 +167,7 @@ impl Writer {
     /// Retries with the same bytes. It waits while the store rejects new input, whose reserve is for journals.
     /// An erasure frees space, so the writes that it waits for may use the reserve.
     async fn write(&self, batch: Batch) {
-        let mut backoff = Backoff::new();
+        let mut backoff = LoggedBackoff::new();
         loop {
             let rejected =
                 self.rows.admits().filter(|why| *why != WriteRejection::Full || !self.erasures.any());

@@ -2,8 +2,8 @@
 //! those of a report for the same period.
 
 use std::sync::Arc;
-use std::time::Duration;
 
+use holdfast_runtime::Backoff;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob};
 
@@ -15,7 +15,7 @@ use crate::reports::{Dimension, Quarter, Vector};
 /// The complete quarter hours that count, in addition to the current one.
 const PAST_QUARTERS: u32 = 4;
 /// The first and the longest pause between two updates.
-const PAUSE: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(30));
+const BACKOFF: Backoff = Backoff::from_millis(1_000, 30_000);
 
 /// The job that updates the service level metrics.
 pub struct ServiceLevelMetrics {
@@ -40,14 +40,13 @@ impl MaintenanceJob for ServiceLevelMetrics {
         let runtime = self.source.runtime();
         Box::pin(async move {
             let mut published = Published::default();
-            let mut pause = PAUSE.0;
+            let mut backoff = BACKOFF;
             loop {
                 if let Err(error) = published.update(&*source).await {
                     tracing::warn!(%error, "cannot read the service level for metrics; retrying");
                     published = Published::default();
                 }
-                runtime.sleep(pause).await;
-                pause = (pause * 2).min(PAUSE.1);
+                runtime.sleep(backoff.next_delay()).await;
             }
         })
     }

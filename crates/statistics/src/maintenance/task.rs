@@ -20,7 +20,7 @@ use tokio::sync::Mutex;
 
 use super::derive::{CONCURRENT_JOURNALS, Deriver, Reason, Target, Update};
 use super::finalize::{Finalizer, Request, Waiting};
-use super::pass::{Backoff, Pass, Writer};
+use super::pass::{LoggedBackoff, Pass, Writer};
 use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
 use super::{names, rebuild};
 use crate::progress::Progress;
@@ -124,7 +124,7 @@ impl Task {
     async fn resume(source: Arc<dyn JournalSource>, lease: Arc<dyn Lease>, erasures: Waiting) -> Self {
         let rows = source.rows();
         let runtime = source.runtime();
-        let mut backoff = Backoff::new();
+        let mut backoff = LoggedBackoff::new();
         let progress = loop {
             match Progress::read(&*rows).await {
                 Ok(stored) => break stored.unwrap_or_else(|| first_progress(runtime.now())),
@@ -148,7 +148,7 @@ impl Task {
 
     /// Alternates between a pass over the feed and, during the pause after it, the steps of a walk.
     async fn run(mut self, lag: &Lag, requests: &mut mpsc::Receiver<Request>) {
-        let mut backoff = Backoff::new();
+        let mut backoff = LoggedBackoff::new();
         loop {
             lag.0.store(self.progress.as_of.0, Ordering::Relaxed);
             let began = self.clock();
@@ -165,7 +165,7 @@ impl Task {
             let pause = (took * PAUSE_FACTOR).clamp(SHORTEST_PAUSE, LONGEST_PAUSE).max(took);
             let until = self.clock() + if has_more { Duration::ZERO } else { pause };
             match self.walk_until(until).await {
-                Ok(()) => backoff = Backoff::new(),
+                Ok(()) => backoff = LoggedBackoff::new(),
                 Err(error) => backoff.pause(&*self.runtime, error).await,
             }
             self.finalize_until(until, requests).await;

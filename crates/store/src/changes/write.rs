@@ -1,9 +1,6 @@
 //! Stores a change so that no consumer can miss it.
 
-use std::time::Duration;
-
-use holdfast_base::limits;
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Backoff, Runtime};
 
 use super::{Change, TIMELY};
 use crate::rows::{Batch, Rows};
@@ -19,9 +16,8 @@ pub async fn try_announce(rows: &dyn Rows, runtime: &dyn Runtime, change: Change
 
 /// Writes the change until a row is confirmed in time.
 pub async fn announce(rows: &dyn Rows, runtime: &dyn Runtime, change: Change) {
-    let mut backoff = limits::REWRITE_AFTER;
+    let mut backoff = Backoff::STORE;
     while !try_announce(rows, runtime, change.clone()).await {
-        runtime.sleep(Duration::from_millis(backoff)).await;
-        backoff = (backoff * 2).min(limits::REWRITE_MAX);
+        runtime.sleep(backoff.next_delay()).await;
     }
 }

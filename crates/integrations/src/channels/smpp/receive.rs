@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use holdfast_channel_adapters::Reason;
 use holdfast_config::center::Center;
+use holdfast_runtime::Backoff;
 use holdfast_smpp::{Inbox, Incoming, Listener, Unavailable};
 
 use super::rows::ChannelRows;
@@ -17,8 +18,7 @@ use crate::channels::activity::report_disconnected;
 const STORE_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long the acknowledgement of a message may delay the sender's next one.
 const FORGET_TIMEOUT: Duration = Duration::from_secs(3);
-const FIRST_BACKOFF: Duration = Duration::from_millis(50);
-const LONGEST_BACKOFF: Duration = Duration::from_secs(2);
+const BACKOFF: Backoff = Backoff::from_millis(50, 2_000);
 const SCAN_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The listener of one channel's bind.
@@ -47,10 +47,9 @@ impl Receiver {
         F: Future<Output = Result<(), Unavailable>>,
     {
         let retrying = async move {
-            let mut backoff = FIRST_BACKOFF;
+            let mut backoff = BACKOFF;
             while attempt().await.is_err() {
-                self.channels.runtime.sleep(backoff).await;
-                backoff = LONGEST_BACKOFF.min(backoff * 2);
+                self.channels.runtime.sleep(backoff.next_delay()).await;
             }
         };
         self.channels.timeout(limit, retrying).await.is_some()

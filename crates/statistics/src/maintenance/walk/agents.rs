@@ -7,6 +7,7 @@ use holdfast_domain::stored::decode_agent;
 use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::journal::keys;
 use holdfast_store::journal::record::{RecordHead, part_key};
+use holdfast_store::reading::first_failing_run;
 use holdfast_store::rows::{ReadError, Rows, Slice, Table};
 
 use super::{Days, Position};
@@ -45,22 +46,19 @@ pub(super) async fn runs(
     Ok((journals, None))
 }
 
-/// The first run from `from` on that has no record or fails the test, by doubling the step and then halving
-/// it. The test gets `None` for a record that cannot be decoded. Erased runs, which are the oldest, pass it.
+/// The first run from `from` on that has no record or fails the test. The test gets `None` for a record that
+/// cannot be decoded. Erased runs, which are the oldest, pass it.
 async fn first_run_unless(
     rows: &dyn Rows,
     agent: &AgentId,
     from: u32,
     test: impl Fn(Option<AgentDay>) -> bool,
 ) -> Result<u32, ReadError> {
-    let mut first = from;
-    let mut step = 1_u32;
-    let mut is_bounded = false;
-    while step > 0 {
-        let Some(next) = first.checked_add(step) else { break };
+    let test = &test;
+    let passes = move |run: u32| async move {
         let slice = Slice {
             table: Table::Records,
-            partition: keys::journal(&JournalId::Agent(agent.clone(), next - 1)).into(),
+            partition: keys::journal(&JournalId::Agent(agent.clone(), run)).into(),
             from: Bytes::new(),
             to: Some(part_key(1)),
             limit: 1,
@@ -69,12 +67,7 @@ async fn first_run_unless(
         };
         let record = rows.read(slice).await?.rows.pop();
         let decode = |value: &[u8]| decode_agent(&RecordHead::read(value).ok()?.state).ok();
-        if record.is_some_and(|row| row.clustering.is_empty() || test(decode(&row.value))) {
-            first = next;
-        } else {
-            is_bounded = true;
-        }
-        step = if is_bounded { step / 2 } else { step.saturating_mul(2) };
-    }
-    Ok(first)
+        Ok::<_, ReadError>(record.is_some_and(|row| row.clustering.is_empty() || test(decode(&row.value))))
+    };
+    first_failing_run(from, passes).await
 }
