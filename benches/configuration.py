@@ -7,28 +7,25 @@ Prints the minimum CPU time of several runs. Exits with 1 if ten times the agent
 long to check, or if 100 versions take more than twice as long to start as one.
 """
 
-import hashlib
 import resource
 import subprocess
 import sys
 import tempfile
-import urllib.request
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests"))
 import launcher
+from launcher import KEY, KEY_SHA256
 
 BINARY = str(Path(sys.argv[1] if len(sys.argv) > 1 else "target/release/holdfast").resolve())
 RUNS = 3
-KEY = "hk_" + "0" * 64
 HASH = "$argon2id$v=19$m=19456,t=2,p=1$" + "A" * 22 + "$" + "A" * 43
 
 
 def center(agents, nick='"Agent"', queue="q"):
     """One queue for every ten agents."""
-    digest = hashlib.sha256(KEY.encode()).hexdigest()
     tables = [
-        f'[unit.u]\ntitle = "U"\n[key.admin]\nkey_sha256 = "{digest}"\nroles = ["admin"]\nunits = ["u"]\n'
+        f'[unit.u]\ntitle = "U"\n[key.admin]\nkey_sha256 = "{KEY_SHA256}"\nroles = ["admin"]\nunits = ["u"]\n'
     ]
     tables += [f'[queue.q{n}]\nunit = "u"\n' for n in range(agents // 10)]
     tables += [
@@ -66,18 +63,17 @@ def check_ms(folder, text, code):
     return cpu_ms(check)
 
 
-def serve(folder, work=lambda ops: None):
+def serve(folder, work=lambda node: None):
     """Starts a node, calls `work` once it is ready, and stops it."""
     with launcher.Node([BINARY], folder, flags=["--log-level", "error"]) as node:
-        work(node.addresses["ops"])
+        work(node)
         node.stop()
 
 
-def apply_versions(ops, text, last):
+def apply_versions(node, text, last):
     for base in range(1, last):
-        headers = {"authorization": f"Bearer {KEY}", "if-match": str(base)}
-        request = urllib.request.Request(f"{ops}/v1/config", text.encode(), headers, method="PUT")
-        urllib.request.urlopen(request).close()
+        url, headers = node.addresses["ops"] + "/v1/config", {"if-match": str(base)}
+        launcher.call(url, text.encode(), KEY, None, headers=headers, method="PUT")
 
 
 def report(what, small, large, limit):
@@ -99,7 +95,7 @@ def main(folder):
     (folder / "center.toml").write_text(text)
     serve(folder)
     one = cpu_ms(lambda: serve(folder))
-    serve(folder, lambda ops: apply_versions(ops, text, 100))
+    serve(folder, lambda node: apply_versions(node, text, 100))
     passed.append(
         report("start and stop with 1 and 100 versions of 200 agents", one, cpu_ms(lambda: serve(folder)), 2)
     )

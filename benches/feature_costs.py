@@ -13,10 +13,8 @@ Linux only.
 import argparse
 import base64
 import contextlib
-import hashlib
+import functools
 import hmac
-import http.client
-import http.server
 import json
 import os
 import re
@@ -24,38 +22,24 @@ import secrets
 import subprocess
 import sys
 import tempfile
-import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests"))
 import launcher
+from launcher import KEY, KEY_SHA256
 
 CLIENTS = 8
 TEXT = "My order has not arrived yet, although the carrier says it was delivered on Tuesday. Please help me."
-KEY, SECRET = "hk_" + secrets.token_hex(32), secrets.token_bytes(24)
+SECRET = secrets.token_bytes(24)
 WHSEC = "whsec_" + base64.b64encode(SECRET).decode()
 # Seconds in which background work must add nothing to the store. Statistics pause for up to five.
 QUIET = 7
 # The bytes of the progress rows that an idle node writes in that time are fewer than this.
 IDLE_BYTES = 600
 TIMEOUT = 300
-
-
-class Receiver(http.server.BaseHTTPRequestHandler):
-    """Accepts webhooks and channel replies."""
-
-    protocol_version = "HTTP/1.1"
-
-    def do_POST(self):
-        self.rfile.read(int(self.headers["content-length"]))
-        self.send_response(200)
-        self.send_header("content-length", "0")
-        self.end_headers()
-
-    def log_message(self, *_):
-        pass
+JSON = {"Content-Type": "application/json"}
 
 
 def center(url, keep=""):
@@ -68,7 +52,7 @@ def center(url, keep=""):
         messaging.public_url = '{url}'
         queue.none.unit = 'main'
         [key.costs]
-        key_sha256 = '{hashlib.sha256(KEY.encode()).hexdigest()}'
+        key_sha256 = '{KEY_SHA256}'
         roles = ['supervisor', 'admin']
         units = ['main']
         [webhook]
@@ -88,55 +72,32 @@ def center(url, keep=""):
 
 
 class Node(launcher.Node):
+    timeout, keep_alive = 60, True
+
     def __init__(self, stack, binary, url):
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        (directory / "center.toml").write_text(center(url))
         settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_FILES__URL": str(directory / "files")}
-        self.binary, self.connections, self.store = binary, threading.local(), "store"
+        self.binary, self.store = binary, "store"
         if os.environ.get("HOLDFAST_CASSANDRA"):
             self.store, settings = "cassandra", settings | launcher.cassandra(binary, "costs")
-        super().__init__([binary], directory, settings)
+        super().__init__([binary], directory, settings, center=center(url))
         stack.enter_context(self)
 
     def apply(self, text):
         (self.directory / "center.toml").write_text(text)
-        command = [
-            self.binary,
-            "apply",
-            "center.toml",
-            "--ops",
-            "http://" + self.addresses["ops"].split("/")[-1],
-        ]
+        command = [self.binary, "apply", "center.toml", "--ops", self.addresses["ops"]]
         settings = self.env | {"HOLDFAST_KEY": KEY}
         subprocess.run(command, cwd=self.directory, env=settings, check=True, capture_output=True)
 
-    def call(self, listener, path, token=None, body=None, headers=None):
-        """POSTs the body, or GETs without one, on this thread's connection."""
-        connections = vars(self.connections)
-        if listener not in connections:
-            connections[listener] = http.client.HTTPConnection(
-                self.addresses[listener].split("/")[-1], timeout=60
-            )
-        headers = {"content-type": "application/json", **(headers or {})}
-        headers |= {"authorization": f"Bearer {token}"} if token else {}
-        body = json.dumps(body).encode() if isinstance(body, dict) else body
-        connections[listener].request("GET" if body is None else "POST", path, body, headers)
-        response = connections[listener].getresponse()
-        text = response.read().decode()
-        if response.status >= 300:
-            sys.exit(f"{path}: {response.status} {text}")
-        return json.loads(text) if text.startswith("{") else text
-
     def metric(self, name, label=""):
-        lines = self.call("ops", "/metrics").splitlines()
+        lines = self.call("/metrics", None, None, "ops").decode().splitlines()
         return sum(
             float(line.split()[-1]) for line in lines if line.startswith(f"holdfast_{name}") and label in line
         )
 
     def counters(self):
         """CPU milliseconds, rows written, their bytes, and reads."""
-        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rsplit(")", 1)[1].split()
-        cpu = (int(fields[11]) + int(fields[12])) * 1000 / os.sysconf("SC_CLK_TCK")
+        cpu = 1000 * launcher.cpu_seconds(self.process)
         reads = self.metric("cassandra_requests_total", 'kind="read"') + self.metric(
             "cassandra_read_together_total"
         )
@@ -153,10 +114,6 @@ class Node(launcher.Node):
         sys.exit("the node keeps writing")
 
 
-def wait_for(what, condition):
-    launcher.until(what, condition, TIMEOUT, interval=0.5)
-
-
 class Client:
     """An agent and the customers of one service."""
 
@@ -165,26 +122,24 @@ class Client:
         self.plain, self.hooked = self.create("plain"), self.create("hooked")
 
     def sign_in(self):
-        body = {"agent": f"a{self.number}", "password": "holdfast-demo", "device": "costs"}
-        self.agent = self.node.call("staff", "/v1/sign-in", body=body)["token"]
-        self.node.call("staff", "/v1/agents/me/state", self.agent, {"state": "ready"})
+        self.agent = self.node.sign_in(f"a{self.number}", "costs")
+        self.node.call("/v1/agents/me/state", {"state": "ready"}, self.agent)
 
     def create(self, service):
         contact = {"name": "Kim Lee", "email": f"{secrets.token_hex(8)}@example.com"}
-        return self.node.call(
-            "public", "/v1/sessions", body={"service": service, "nick": "Kim", "contact": contact}
-        )
+        body = {"service": service, "nick": "Kim", "contact": contact}
+        return self.node.call("/v1/sessions", body, None, "public")
 
     def act(self, chat, what, token=None, **body):
         listener, path = "staff" if token else "public", f"/v1/sessions/{chat['session']}/{what}"
-        return self.node.call(listener, path, token or chat["token"], {"id": secrets.token_hex(16), **body})
+        return self.node.call(path, {"id": secrets.token_hex(16), **body}, token or chat["token"], listener)
 
     def accept(self, chat):
         state = {"seq": 0, "offers": []}
         while not (offers := [offer for offer in state["offers"] if offer["session"] == chat["session"]]):
-            state = self.node.call("staff", f"/v1/agents/me/events?from={state['seq']}&wait=10", self.agent)
+            state = self.node.call(f"/v1/agents/me/events?from={state['seq']}&wait=10", None, self.agent)
         body = {"session": chat["session"], "id": secrets.token_hex(16)}
-        self.node.call("staff", f"/v1/offers/{offers[0]['reservation']}/accept", self.agent, body)
+        self.node.call(f"/v1/offers/{offers[0]['reservation']}/accept", body, self.agent)
 
     def conversation(self, parks=False):
         chat = self.create(f"s{self.number}")
@@ -207,11 +162,11 @@ class Client:
         )
         tag = base64.b64encode(hmac.digest(SECRET, f"{message}.{now}.{body}".encode(), "sha256")).decode()
         headers = {"webhook-id": message, "webhook-timestamp": now, "webhook-signature": f"v1,{tag}"}
-        self.node.call("public", "/channels/partner", body=body.encode(), headers=headers)
+        self.node.call("/channels/partner", body.encode(), None, "public", headers=JSON | headers)
 
     def upload(self):
         path = f"/v1/sessions/{self.plain['session']}/files?id={secrets.token_hex(16)}&name=a.txt"
-        self.node.call("public", path, self.plain["token"], TEXT.encode() * 1000)
+        self.node.call(path, TEXT.encode() * 1000, self.plain["token"], "public", headers=JSON)
 
 
 def measure(node, count, url):
@@ -239,14 +194,15 @@ def measure(node, count, url):
         client.act({"session": channel[client.number]}, "messages", KEY, text=TEXT)
 
     def read(client, turn):
-        node.call("staff", f"/v1/records/{client.archived[turn]}/transcript", KEY)
+        node.call(f"/v1/records/{client.archived[turn]}/transcript")
 
     def erase():
         node.apply(center(url, "keep = '1s'"))
-        wait_for("retention", lambda: node.metric("erased_total", 'kind="conversation"') >= conversations)
+        erased = functools.partial(node.metric, "erased_total", 'kind="conversation"')
+        launcher.until("retention", lambda: erased() >= conversations, TIMEOUT, 0.5)
 
     each(lambda client, _: client.inbound())
-    channel = [head["session"] for head in node.call("staff", "/v1/records?service=channel", KEY)["records"]]
+    channel = [head["session"] for head in node.call("/v1/records?service=channel")["records"]]
     node.settle()
     total, seconds = increase(lambda: time.sleep(QUIET))
     idle, turns = [used / seconds for used in total], count // CLIENTS
@@ -277,9 +233,7 @@ def main():
     if arguments.count < CLIENTS:
         parser.error(f"--count must be at least {CLIENTS}")
     with contextlib.ExitStack() as stack:
-        receiver = stack.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
-        threading.Thread(target=receiver.serve_forever, daemon=True).start()
-        url = f"http://127.0.0.1:{receiver.server_port}"
+        url = stack.enter_context(launcher.MockServer(lambda _: (200, ""), protocol="HTTP/1.1")).url
         measure(Node(stack, arguments.binary.resolve(), url), arguments.count, url)
 
 

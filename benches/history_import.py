@@ -11,7 +11,6 @@ Linux only.
 """
 
 import argparse
-import hashlib
 import json
 import os
 import random
@@ -26,15 +25,15 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests"))
 import launcher
+from launcher import KEY, KEY_SHA256, cpu_seconds, memory_mib
 
 TIME_RATIO_MAX = 12
 MEMORY_RATIO_MAX = 2
-KEY = "hk_" + "1" * 64
 CENTER = f"""unit.main.title = 'Main'
 queue.main.unit = 'main'
 service.main = {{ unit = 'main', queue = 'main' }}
 [key.bench]
-key_sha256 = '{hashlib.sha256(KEY.encode()).hexdigest()}'
+key_sha256 = '{KEY_SHA256}'
 roles = ['admin', 'supervisor']
 units = ['main']
 """
@@ -65,24 +64,13 @@ def write_history(path, count):
             print(json.dumps(chat), file=file)
 
 
-def memory_mib(pid, field):
-    """Unlike `ru_maxrss`, this excludes the memory that a child had before `exec`. 0 after its exit."""
-    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
-    return sum(int(line.split()[1]) for line in lines if line.startswith(field)) / 1024
-
-
-def cpu_s(pid):
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
 def run(command, directory, expected, settings=None, observe=lambda: None):
     began, peak, heap, output = time.monotonic(), 0, 0, directory / "output"
     with output.open("w") as file:
         process = subprocess.Popen(command, cwd=directory, env=launcher.environment(settings), stdout=file)
     while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
-        peak = max(peak, memory_mib(process.pid, "VmHWM"))
-        heap = max(heap, memory_mib(process.pid, "RssAnon"))
+        peak = max(peak, memory_mib(process, "VmHWM"))
+        heap = max(heap, memory_mib(process, "RssAnon"))
         observe()
         time.sleep(0.05)
     _, status, usage = ended
@@ -101,11 +89,11 @@ def measure(binary, count):
         converter = run([binary, *convert.split(), "--out", "archive"], directory, f"{count} converted")
         store = launcher.cassandra(binary, "history") if os.environ.get("HOLDFAST_CASSANDRA") else {}
         with launcher.Node([binary], directory, store) as node:
-            settings, pid = {"HOLDFAST_OPS_URL": node.addresses["ops"], "HOLDFAST_KEY": KEY}, node.process.pid
-            startup_s, heaps = cpu_s(pid), []
+            settings, process = {"HOLDFAST_OPS_URL": node.addresses["ops"], "HOLDFAST_KEY": KEY}, node.process
+            startup_s, heaps = cpu_seconds(process), []
 
             def observe():
-                heaps.append(memory_mib(pid, "RssAnon"))
+                heaps.append(memory_mib(process, "RssAnon"))
 
             command = [binary, "records", "import", "archive"]
             importer = run(command, directory, "The import is complete", settings, observe)
@@ -113,7 +101,9 @@ def measure(binary, count):
             counts = re.findall(r"(\d+) (?:added|updated|unchanged)", (directory / "output").read_text())
             if sum(map(int, counts)) != count:
                 sys.exit(f"expected {count} conversations, but the import counted {counts}")
-            server = Usage(cpu_s(pid) - startup_s, importer.wall_s, memory_mib(pid, "VmHWM"), max(heaps))
+            server = Usage(
+                cpu_seconds(process) - startup_s, importer.wall_s, memory_mib(process, "VmHWM"), max(heaps)
+            )
     return {"converter": converter, "import command": importer, "node": server}
 
 

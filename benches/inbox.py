@@ -9,18 +9,14 @@ Exits with 1 if a p95 exceeds 200 ms. Linux only.
 
 import argparse
 import contextlib
-import hashlib
-import http.client
 import itertools
 import json
 import os
 import re
 import socket
 import sys
-import tempfile
 import threading
 import time
-import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -28,6 +24,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests"))
 import launcher
+from launcher import KEY_SHA256
 
 LIMIT_MS = 200
 SETTLE_S = 180
@@ -36,7 +33,6 @@ SETTLED_READS = 100
 MERGED = 17
 CLIENTS = 16
 CAPACITY = 10
-KEY = "hk_" + "1" * 64
 FIRST_NAMES = ["Ida", "Sean", "Mei", "Omar", "Priya", "Tom", "Yuki"]
 LAST_NAMES = ["Murphy", "Weber", "Chen", "Haddad", "Nair", "Becker", "Sato", "Okafor", "Fischer", "Miller"]
 
@@ -47,7 +43,7 @@ def center(agents):
         queue.main = {{ unit = 'main', pull = true }}
         workbin.shared.unit = 'main'
         [key.bench]
-        key_sha256 = '{hashlib.sha256(KEY.encode()).hexdigest()}'
+        key_sha256 = '{KEY_SHA256}'
         roles = ['supervisor']
         units = ['main']
         [service.main]
@@ -106,38 +102,21 @@ def open_desk(address, token):
 
 
 class Node(launcher.Node):
-    def __init__(self, stack, binary, agents):
-        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        (directory / "center.toml").write_text(center(agents))
+    timeout, keep_alive = None, True
+
+    def __init__(self, binary, agents):
         settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_CREATE__PER_NODE": "0"}
         if os.environ.get("HOLDFAST_CASSANDRA"):
             settings |= launcher.cassandra(binary, "inbox")
-        self.connections, self.desks = threading.local(), []
-        super().__init__([binary], directory, settings)
-        stack.enter_context(self)
-
-    def call(self, path, body=None, token=KEY, listener="staff"):
-        """POSTs the body, or GETs without one, on this thread's connection."""
-        address = self.addresses[listener].split("/")[-1]
-        connection = vars(self.connections).setdefault(listener, http.client.HTTPConnection(address))
-        headers = {"content-type": "application/json"}
-        headers |= {"authorization": f"Bearer {token}"} if token else {}
-        method, data = ("GET", None) if body is None else ("POST", json.dumps(body).encode())
-        connection.request(method, f"/v1/{path}", data, headers)
-        response = connection.getresponse()
-        text = response.read().decode()
-        if response.status >= 300:
-            sys.exit(f"{path}: {response.status} {text}")
-        return json.loads(text)
+        self.desks = []
+        super().__init__([binary], settings=settings, center=center(agents))
 
     def cpu_ms(self):
-        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
-        return 1000 * (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        return 1000 * launcher.cpu_seconds(self.process)
 
     def reads(self):
         """The store's reads so far."""
-        with urllib.request.urlopen(f"http://{self.addresses['ops'].split('/')[-1]}/metrics") as response:
-            text = response.read().decode()
+        text = launcher.call(self.addresses["ops"] + "/metrics", seconds=None).decode()
         reads = 'store_reads_total|cassandra_read_together_total|cassandra_requests_total.kind="read".*'
         return sum(map(int, re.findall(rf"(?m)^holdfast_(?:{reads}) (\d+)$", text)))
 
@@ -155,24 +134,25 @@ class Node(launcher.Node):
     def add_contact(self, n):
         name = f"{FIRST_NAMES[n % len(FIRST_NAMES)]} {LAST_NAMES[n % len(LAST_NAMES)]}"
         identifiers = [{"kind": "email", "value": f"person{n}@example.com"}]
-        return self.call("contacts", {"identifiers": identifiers, "attributes": {"name": name}})["contact_id"]
+        return self.call("/v1/contacts", {"identifiers": identifiers, "attributes": {"name": name}})[
+            "contact_id"
+        ]
 
     def add_waiting(self, n):
         body = {"service": "main", "nick": f"Customer {n}", "text": "Where is my order?"}
-        return self.call("sessions", body, None, "public")
+        return self.call("/v1/sessions", body, None, "public")
 
     def add_follow_up(self, n):
         created = self.add_waiting(n)
-        self.call(f"sessions/{created['session']}/close", {}, created["token"], "public")
+        self.call(f"/v1/sessions/{created['session']}/close", {}, created["token"], "public")
 
     def add_parked(self, n, agents):
         due = datetime.now(UTC) + timedelta(hours=24 + n % 690)
         body = {"workbin": "shared" if n % 2 else f"agent:a{n // 2 % agents}", "due": due.isoformat()}
-        self.call(f"sessions/{self.add_waiting(n)['session']}/park", body)
+        self.call(f"/v1/sessions/{self.add_waiting(n)['session']}/park", body)
 
     def add_agent(self, n):
-        body = {"agent": f"a{n}", "password": "holdfast-demo", "device": "bench"}
-        token = self.call("sign-in", body, None)["token"]
+        token = self.sign_in(f"a{n}", "bench")
         self.desks.append(open_desk(self.addresses["staff"], token))
         return token
 
@@ -205,7 +185,7 @@ def pager(node, path):
 
     def request(_):
         nonlocal cursor
-        page = node.call(f"{path}&cursor={cursor}" if cursor else path)
+        page = node.call(f"/v1/{path}&cursor={cursor}" if cursor else f"/v1/{path}")
         if not cursor and not any(page.get(key) for key in ("entries", "contacts", "contact_id")):
             sys.exit(f"{path}: the first page is empty")
         cursor = page.get("cursor")
@@ -217,7 +197,7 @@ def fill(node, options, agents):
     """Adds everything but the assigned conversations, and returns the contacts."""
     contacts = repeat(node.add_contact, options.contacts)
     for source, survivor in itertools.pairwise(contacts[:MERGED]):
-        node.call(f"contacts/{survivor}/merge", {"from": source})
+        node.call(f"/v1/contacts/{survivor}/merge", {"from": source})
     parked = options.conversations * 3 // 10
     repeat(node.add_follow_up, max(1, options.conversations // 20))
     repeat(lambda n: node.add_parked(n, agents), parked)
@@ -227,15 +207,15 @@ def fill(node, options, agents):
 
 def measure_pages(stack, options):
     agents = max(1, options.conversations // 10 // CAPACITY)
-    node = Node(stack, options.binary, agents)
+    node = stack.enter_context(Node(options.binary, agents))
     contacts = fill(node, options, agents)
     tokens = repeat(node.add_agent, agents, clients=2)
     load = node.settle()
-    waiting = node.call("board")["queues"][0]["waiting"]
+    waiting = node.call("/v1/board")["queues"][0]["waiting"]
     print(f"{waiting} conversations are waiting. Without requests, the node uses {load:.0%} of a core.")
 
     def take(n):
-        node.call(f"sessions/{node.add_waiting(n)['session']}/pull", {}, tokens[n % agents])
+        node.call(f"/v1/sessions/{node.add_waiting(n)['session']}/pull", {}, tokens[n % agents])
 
     pages = {
         "Mine": "inbox?view=mine&agent=a0",

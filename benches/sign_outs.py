@@ -10,14 +10,12 @@ or if a node accepts a token for more than a second after its sign-out.
 import argparse
 import asyncio
 import contextlib
-import http.client
-import json
 import os
 import re
 import sys
-import tempfile
 import threading
 import time
+import urllib.error
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -35,16 +33,17 @@ EXECUTE, LOCAL_SERIAL = 0x0A, b"\0\x09"
 class Node(launcher.Node):
     """Its own proxy to Cassandra delays requests and counts serial reads of sign-outs."""
 
-    def __init__(self, binary, directory, settings, flags):
+    timeout = None
+
+    def __init__(self, binary, center, settings, flags):
         self.serial_reads, self.fatal_text, self.killed_at = 0, None, None
         self.store = os.environ["HOLDFAST_CASSANDRA"].split(":")
         self.loop = asyncio.new_event_loop()
         proxy = self.loop.run_until_complete(asyncio.start_server(self.forward, self.store[0], 0))
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
         point = f"{self.store[0]}:{proxy.sockets[0].getsockname()[1]}"
-        super().__init__(
-            [binary], directory, settings | {"HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": point}, flags
-        )
+        settings = settings | {"HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": point}
+        super().__init__([binary], None, settings, flags, center=center)
 
     async def forward(self, requests, client):
         responses, server = await asyncio.open_connection(*self.store)
@@ -66,19 +65,9 @@ class Node(launcher.Node):
         responder.cancel()
         self.loop.call_later(1, server.close)
 
-    def call(self, path, token=None, body=None):
-        headers = {"content-type": "application/json"} | (
-            {"authorization": f"Bearer {token}"} if token else {}
-        )
-        with contextlib.closing(http.client.HTTPConnection(self.addresses["staff"].split("/")[-1])) as wire:
-            method, data = ("GET", None) if body is None else ("POST", json.dumps(body))
-            wire.request(method, f"/v1/{path}", data, headers)
-            response = wire.getresponse()
-            return response.status, json.loads(response.read() or "{}")
-
-    def sign_in(self, number, device="desk"):
-        body = {"agent": f"a{number}", "password": "holdfast-demo", "device": device}
-        return self.call("sign-in", body=body)[1].get("token")
+    def status(self, path, token, body=None):
+        with launcher.send(f"{self.addresses['staff']}/v1/{path}", body, token, None) as response:
+            return response.status
 
 
 def start(stack, binaries, agents):
@@ -88,27 +77,27 @@ def start(stack, binaries, agents):
         center += f"[agent.a{number}]\nnick = 'A'\nunits = ['u']\nroles = ['agent']\n{password}\n"
     settings, nodes = launcher.cassandra(binaries[-1], "sign_outs"), []
     for number, binary in enumerate(binaries):
-        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        if not nodes:
-            (directory / "center.toml").write_text(center)
         flags = ["--name", f"n{number}"] + (
             ["--join", nodes[0].addresses["peer"].split("/")[-1]] if nodes else []
         )
-        nodes.append(stack.enter_context(Node(binary, directory, settings, flags)))
+        nodes.append(stack.enter_context(Node(binary, None if nodes else center, settings, flags)))
     return nodes
 
 
 def spread(nodes, token, since):
     """The seconds until all these nodes reject the token."""
     for node in nodes:
-        launcher.until("the sign-out", lambda node=node: node.call("workbins", token)[0] == 401)
+        launcher.until("the sign-out", lambda node=node: node.status("workbins", token) == 401)
     return time.monotonic() - since
 
 
 def cycle(nodes, number):
     """Signs in on one node and out on the next. Returns the spread, or None after a failure."""
-    token = nodes[(number - 1) % 3].sign_in(number)
-    if not token or nodes[number % 3].call("sign-out", token, {})[0] != 204:
+    try:
+        token = nodes[(number - 1) % 3].sign_in(f"a{number}", "desk")
+    except urllib.error.HTTPError:
+        return None
+    if nodes[number % 3].status("sign-out", token, {}) != 204:
         return None
     return spread(nodes, token, time.monotonic())
 
@@ -128,9 +117,9 @@ def main(stack):
     args = parser.parse_args()
     nodes = start(stack, (args.binaries * 3)[:3], args.count)
     time.sleep(QUIET_S)
-    token = nodes[0].sign_in(0)
+    token = nodes[0].sign_in("a0", "desk")
     take_serial_reads(nodes)
-    nodes[0].call("sign-out", token, {})
+    nodes[0].status("sign-out", token, {})
     results = [spread(nodes, token, time.monotonic())]
     time.sleep(QUIET_S)
     print(f"one sign-out on the first node: serial reads {take_serial_reads(nodes)}")
@@ -148,9 +137,9 @@ def main(stack):
     # The earlier announcements must not help.
     time.sleep(QUIET_S)
     writer = nodes.pop(args.kill)
-    token, writer.fatal_text = writer.sign_in(0, "fatal"), b"fatal"
+    token, writer.fatal_text = writer.sign_in("a0", "fatal"), b"fatal"
     with contextlib.suppress(ConnectionError):
-        writer.call("sign-out", token, {})
+        writer.status("sign-out", token, {})
     killed = spread(nodes, token, launcher.until("the kill", lambda: writer.killed_at))
     print(f"writer killed during its compare-and-set: {killed:.2f} s")
     return failed > 0 or max(slowest, killed) > 1

@@ -25,7 +25,6 @@ import socket
 import statistics
 import struct
 import sys
-import tempfile
 import time
 import urllib.parse
 from pathlib import Path
@@ -46,9 +45,9 @@ WEBHOOK = f'[webhook.limits]\nurl = "https://actions.invalid"\nsecret = "whsec_{
 class Node(launcher.Node):
     """A node or an edge. `key` is the admin key of the node's configuration."""
 
-    def __init__(self, binary, directory, settings, key):
+    def __init__(self, binary, center, settings, key):
         self.key, self.binary, self.others = key, binary, []
-        super().__init__(["prlimit", f"--data={MEMORY_LIMIT}", binary], directory, settings)
+        super().__init__(["prlimit", f"--data={MEMORY_LIMIT}", binary], None, settings, center=center)
 
     def connect(self, listener):
         port = int(self.addresses[listener].rsplit(":", 1)[1])
@@ -63,8 +62,7 @@ class Node(launcher.Node):
         return total / 1e6
 
     def peak_mib(self):
-        lines = Path(f"/proc/{self.process.pid}/status").read_text().splitlines()
-        return next((int(line.split()[1]) // KIB for line in lines if line.startswith("VmHWM")), 0)
+        return int(launcher.memory_mib(self.process))
 
     def is_live(self):
         return self.request("ops", "GET /livez")[0] == 200
@@ -192,8 +190,7 @@ def public_inputs(node):
 
 
 def internal_inputs(node):
-    sign_in = b'{"agent":"ann","password":"holdfast-demo","device":"limits"}'
-    agent = json.loads(node.request("staff", "POST /v1/sign-in", JSON, sign_in)[1])["token"]
+    agent = node.sign_in("ann", "limits")
     admin, large = {"authorization": f"Bearer {node.key}"}, wide(16_000_000)
     message = f"POST {create_session(node)[0]}/messages"
     routes = [("sign-in", "POST /v1/sign-in", {}), ("message", message, admin)]
@@ -346,7 +343,7 @@ def run(label, node, inputs, cpu_limit):
 
 
 def start(stack, binary, settings, key, tables=""):
-    directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+    center = None
     if settings.get("HOLDFAST_NODE__ROLE") != "edge":
         demo = Path(__file__).resolve().parents[2] / "config"
         center = (
@@ -356,8 +353,8 @@ def start(stack, binary, settings, key, tables=""):
         )
         center += action_tables()
         center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(key.encode()).hexdigest()}"\n'
-        (directory / "center.toml").write_text(center + 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n')
-    return stack.enter_context(Node(binary, directory, settings, key))
+        center += 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n'
+    return stack.enter_context(Node(binary, center, settings, key))
 
 
 def run_schemas(stack, binary, cpu_limit):

@@ -1,10 +1,8 @@
 """The routes and events of actions, checked against the documents."""
 
-import http.server
 import json
-import threading
 
-from harness import KEY, node
+from harness import KEY, launcher, node
 
 CONFIGURATION = """
 [webhook.shop]
@@ -31,17 +29,10 @@ bot = "shop"
 """
 
 
-class Shop(http.server.BaseHTTPRequestHandler):
+def respond(request):
     """A bot that always proposes a refund, and a receiver that always fails."""
-
-    def do_POST(self):
-        request = json.loads(self.rfile.read(int(self.headers["content-length"])))
-        self.send_response(500 if request["type"] == "action.call" else 200)
-        self.end_headers()
-        self.wfile.write(b'{"acts": [{"action": "refund", "arguments": {}}]}')
-
-    def log_message(self, *_):
-        pass
+    status = 500 if json.loads(request.body)["type"] == "action.call" else 200
+    return status, {"acts": [{"action": "refund", "arguments": {}}]}
 
 
 def wait_for(staff, path, step):
@@ -56,12 +47,10 @@ def wait_for(staff, path, step):
 
 
 def tour(documents):
-    shop = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Shop)
-    threading.Thread(target=shop.serve_forever, daemon=True).start()
-    with shop, node(documents, CONFIGURATION.replace("PORT", str(shop.server_address[1]))) as listeners:
+    shop = launcher.MockServer(respond)
+    with shop, node(documents, CONFIGURATION.replace("PORT", str(shop.server_port))) as listeners:
         staff = listeners["staff"]
-        sign_in = {"agent": "sue", "password": "holdfast-demo", "device": "test"}
-        sue = staff.request("POST /v1/sign-in", None, json=sign_in).json()["token"]
+        sue = staff.sign_in("sue", device="test")
         assert not staff.request("POST /v1/admin/actions/refund/test", sue, json={}).json()["sent"]
         for decision in ("decline", "approve"):
             chat = {"service": "shop", "nick": "Kim", "text": "Refund, please"}
@@ -76,4 +65,3 @@ def tour(documents):
         staff.request(f"POST {path}/actions/{proposal}/outcome", sue, json={"happened": False})
         staff.request(f"POST {path}/actions", sue, json={"action": "refund"})
         wait_for(staff, path, "resolved")
-        shop.shutdown()

@@ -70,8 +70,7 @@ def follow_up(public, staff):
     first, second = (customer["session"] for customer in customers)
     until("the follow-ups", lambda: second in staff.request("GET /v1/follow-ups", KEY).text)
     staff.request(f"GET /v1/follow-ups/{first}", KEY)
-    credentials = {"agent": "ann", "password": "holdfast-demo", "device": "tour"}
-    agent = staff.request("POST /v1/sign-in", json=credentials).json()["token"]
+    agent = staff.sign_in("ann", device="tour")
     staff.request(f"POST /v1/follow-ups/{first}/reply", agent, 201, json={"text": "It arrives today."})
     public.request(f"POST /v1/sessions/{first}/follow-up", customers[0]["token"], 201)
     staff.request(f"POST /v1/follow-ups/{second}/dismiss", KEY, 204)
@@ -80,7 +79,7 @@ def follow_up(public, staff):
     staff.request("GET /v1/inbox/counts", KEY)
     staff.request(f"GET /v1/inbox/{second}", KEY)
     staff.request("GET /v1/contacts/directory", KEY)
-    supervisor = staff.request("POST /v1/sign-in", json=credentials | {"agent": "sue"}).json()["token"]
+    supervisor = staff.sign_in("sue", device="tour")
     staff.request(f"GET /v1/records/{second}/reach", supervisor)
     staff.request(f"POST /v1/records/{second}/reopen", supervisor, 201, json={"text": "Did it arrive?"})
 
@@ -89,8 +88,7 @@ def team_inbox(public, staff):
     """Snoozes a conversation, mentions a colleague, and completes it as spam."""
     created = public.request("POST /v1/sessions", status=201, json={"service": "shared"}).json()
     path = f"/v1/sessions/{created['session']}"
-    credentials = {"agent": "sue", "password": "holdfast-demo", "device": "tour"}
-    sue = staff.request("POST /v1/sign-in", json=credentials).json()["token"]
+    sue = staff.sign_in("sue", device="tour")
     staff.request(f"POST {path}/park", sue, json={})
     public.request(f"POST {path}/messages", created["token"], json={"text": "Any news?"})
     staff.request(f"POST {path}/notes", sue, json={"text": "Look", "mentions": ["ann"]})

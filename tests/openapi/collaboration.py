@@ -1,7 +1,5 @@
 """Pulls a conversation, consults a colleague and ends the consult."""
 
-from harness import PASSWORD
-
 CONFIGURATION = """
 [queue.pool]
 unit = "demo"
@@ -11,10 +9,7 @@ pull = true
 
 def tour(listeners):
     public, staff = listeners["public"], listeners["staff"]
-    sue, _ = (
-        staff.request("POST /v1/sign-in", json={"agent": agent, "password": PASSWORD}).json()["token"]
-        for agent in ("sue", "ben")
-    )
+    sue, _ = (staff.sign_in(agent) for agent in ("sue", "ben"))
     session = public.request("POST /v1/sessions", status=201, json={"service": "support"}).json()["session"]
     path = f"/v1/sessions/{session}"
     staff.request(f"POST {path}/pull", sue, json={})

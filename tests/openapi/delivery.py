@@ -1,10 +1,8 @@
 """Uses the operations that resend a failed message and replay an event webhook."""
 
 import base64
-import http.server
-import threading
 
-from harness import KEY, node, until
+from harness import KEY, launcher, node, until
 
 SECRET = b"never use this one, make another"
 CONFIGURATION = """
@@ -29,27 +27,13 @@ events = ["message"]
 """
 
 
-class Receiver(http.server.BaseHTTPRequestHandler):
-    """Accepts webhook events, and rejects the channel's messages."""
-
-    def do_POST(self):
-        self.rfile.read(int(self.headers["Content-Length"]))
-        self.send_response(204 if self.path == "/crm" else 400)
-        self.send_header("Content-Length", "0")
-        self.end_headers()
-
-    def log_message(self, *_):
-        pass
-
-
 def tour(documents):
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+    # The receiver accepts webhook events, and rejects the channel's messages.
+    with launcher.MockServer(lambda request: (204 if request.path == "/crm" else 400, "")) as server:
         secret = "whsec_" + base64.b64encode(SECRET).decode()
         configuration = CONFIGURATION.replace("PORT", str(server.server_port)).replace("SECRET", secret)
         with node(documents, configuration) as listeners:
             resend_and_replay(listeners["staff"])
-        server.shutdown()
 
 
 def resend_and_replay(staff):

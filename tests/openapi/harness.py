@@ -5,7 +5,6 @@ import json
 import os
 import re
 import sys
-import tempfile
 from pathlib import Path
 
 import httpx
@@ -19,13 +18,8 @@ import launcher
 ROOT = Path(__file__).resolve().parents[2]
 OPENAPI = ROOT / "docs/openapi"
 RELEASE = ROOT / "tests/released/format-6"
-# The API key and the agents' password in that release's configuration.
-KEY = "hk_" + "0123456789abcdef" * 4
-PASSWORD = "holdfast-demo"
 TIMEOUT = 30
-
-
-until = launcher.until
+KEY, PASSWORD, until = launcher.KEY, launcher.PASSWORD, launcher.until
 
 
 def closed(schema, schemas):
@@ -109,6 +103,11 @@ class Listener:
         assert status in (None, response.status_code), f"{line}: {response.status_code} {response.text}"
         return response
 
+    def sign_in(self, agent, **fields):
+        """Returns the agent's token."""
+        body = {"agent": agent, "password": PASSWORD} | fields
+        return self.request("POST /v1/sign-in", json=body).json()["token"]
+
     @contextlib.contextmanager
     def socket(self, path, token, peer):
         """Opens a WebSocket. `peer` is `Customer` or `Staff`, as in the names of the frame schemas."""
@@ -146,10 +145,10 @@ def documents():
 @contextlib.contextmanager
 def node(documents, more_configuration=""):
     """Runs a node with the release's configuration, and yields its listeners by name."""
-    with tempfile.TemporaryDirectory() as directory:
-        Path(directory, "center.toml").write_text((RELEASE / "center.toml").read_text() + more_configuration)
-        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory) as started:
-            urls = started.addresses
-            listeners = {name: Listener(urls[name], document) for name, document in documents.items()}
-            with listeners["public"].http, listeners["staff"].http, listeners["ops"].http:
-                yield listeners
+    center = (RELEASE / "center.toml").read_text() + more_configuration
+    with launcher.Node([os.environ["HOLDFAST_BIN"]], center=center) as started:
+        listeners = {
+            name: Listener(started.addresses[name], document) for name, document in documents.items()
+        }
+        with listeners["public"].http, listeners["staff"].http, listeners["ops"].http:
+            yield listeners

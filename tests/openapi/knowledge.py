@@ -2,11 +2,8 @@
 
 import base64
 import datetime
-import json
-import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from harness import KEY, node, until
+from harness import KEY, launcher, node, until
 
 CONFIGURATION = """
 [model.chat]
@@ -21,20 +18,8 @@ assist_model = "chat"
 """
 
 
-class Model(BaseHTTPRequestHandler):
-    def do_POST(self):
-        self.rfile.read(int(self.headers["Content-Length"]))
-        self.send_response(200)
-        self.end_headers()
-        self.wfile.write(json.dumps({"choices": [{"message": {"content": "It is free [1]."}}]}).encode())
-
-    def log_message(self, *_):
-        pass
-
-
 def articles_and_assist(documents):
-    model = HTTPServer(("127.0.0.1", 0), Model)
-    threading.Thread(target=model.serve_forever, daemon=True).start()
+    model = launcher.MockServer(lambda _: (200, {"choices": [{"message": {"content": "It is free [1]."}}]}))
     with model, node(documents, CONFIGURATION.format(port=model.server_port)) as listeners:
         public, staff, ops = listeners["public"], listeners["staff"], listeners["ops"]
         content = base64.b64encode(b"It is free.").decode()
@@ -67,4 +52,3 @@ def articles_and_assist(documents):
         today, day = datetime.datetime.now(datetime.UTC).date(), datetime.timedelta(1)
         report = f"GET /v1/knowledge/unanswered?from={today - day}&to={today + day}"
         until("the question", lambda: staff.request(report, KEY, None).json().get("questions"))
-        model.shutdown()

@@ -1,6 +1,6 @@
 """Blocking and retraction, checked against the documents."""
 
-from harness import PASSWORD, node
+from harness import node
 
 CONFIGURATION = """
 [service.careful]
@@ -13,7 +13,7 @@ retract_within = "15m"
 def blocking_and_retraction(documents):
     with node(documents, CONFIGURATION) as listeners:
         public, staff = listeners["public"], listeners["staff"]
-        sue = staff.request("POST /v1/sign-in", json={"agent": "sue", "password": PASSWORD}).json()["token"]
+        sue = staff.sign_in("sue")
         body = {"service": "careful", "contact": {"email": "kim@example.com"}}
         path = "/v1/sessions/" + public.request("POST /v1/sessions", status=201, json=body).json()["session"]
         staff.request(f"POST {path}/pull", sue, json={})

@@ -5,7 +5,7 @@ import email.policy
 import re
 import socket
 
-from harness import KEY, PASSWORD, TIMEOUT, node
+from harness import KEY, TIMEOUT, node
 
 CONFIGURATION = """
 [service.messages]
@@ -70,8 +70,7 @@ def tour(documents):
             body |= {"service": "rated", "text": "Where is it?"}
             created = public.request("POST /v1/sessions", status=201, json=body).json()
             path = f"/v1/sessions/{created['session']}"
-            credentials = {"agent": "sue", "password": PASSWORD}
-            sue = staff.request("POST /v1/sign-in", json=credentials).json()["token"]
+            sue = staff.sign_in("sue")
             staff.request(f"POST {path}/pull", sue, json={})
             staff.request(f"POST {path}/messages", sue, json={"text": "It has shipped."})
             receive_email(server)

@@ -1,6 +1,6 @@
 """The explanation of routing and agents' capacity, checked against the documents."""
 
-from harness import KEY, PASSWORD, node, until
+from harness import KEY, node, until
 
 CONFIGURATION = """
 [skill.law]
@@ -30,8 +30,7 @@ def capacity(documents):
     """Uses the routes that change another agent's day."""
     with node(documents, "[skill.contracts]\n") as listeners:
         staff = listeners["staff"]
-        body = {"agent": "ben", "password": PASSWORD}
-        token = staff.request("POST /v1/sign-in", json=body).json()["token"]
+        token = staff.sign_in("ben")
         staff.request("PUT /v1/agents/ben/busy/call-1", KEY, json={"weight": 1, "ttl_s": 60})
         assert staff.request("GET /v1/agents/me", token).json()["work"][0]["work"] == "call-1"
         staff.request("DELETE /v1/agents/ben/busy/call-1", KEY, 204)

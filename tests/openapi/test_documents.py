@@ -16,7 +16,7 @@ import notifications
 import received
 import reports
 import sending
-from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
+from harness import KEY, RELEASE, Document, documents, node, until
 from moderation import blocking_and_retraction
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
@@ -86,11 +86,7 @@ class Tour:
         created = self.public.request("POST /v1/sessions", status=201, json=body).json()
         self.session, self.customer = created["session"], created["token"]
         self.path = f"/v1/sessions/{self.session}"
-        self.agent, self.supervisor = self.sign_in("ben"), self.sign_in("sue")
-
-    def sign_in(self, agent):
-        body = {"agent": agent, "password": PASSWORD}
-        return self.staff.request("POST /v1/sign-in", json=body).json()["token"]
+        self.agent, self.supervisor = self.staff.sign_in("ben"), self.staff.sign_in("sue")
 
     def status(self):
         return self.staff.request(f"GET {self.path}", KEY).json()

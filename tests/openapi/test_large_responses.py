@@ -13,12 +13,10 @@ import json
 import os
 import re
 import sys
-import tempfile
 import time
 import unittest
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 from harness import KEY, RELEASE, documents, launcher, until
 
@@ -73,11 +71,9 @@ def sheet(rows):
 @unittest.skipUnless(sys.platform == "linux", "needs prlimit")
 class LargeResponses(unittest.TestCase):
     def setUp(self):
-        directory = self.enterContext(tempfile.TemporaryDirectory())
         self.center = (RELEASE / "center.toml").read_text() + CONFIGURATION + f"#{'x' * 999}\n" * COMMENTS
-        Path(directory, "center.toml").write_text(self.center)
         program = ["prlimit", f"--data={1 << 30}", os.environ["HOLDFAST_BIN"]]
-        self.node, self.token = self.enterContext(launcher.Node(program, directory)), None
+        self.node, self.token = self.enterContext(launcher.Node(program, center=self.center)), None
 
     def open(self, line, body=None, base="*"):
         """Sends `LISTENER METHOD PATH`, and returns the response with its body unread."""
@@ -203,11 +199,8 @@ class LargeResponses(unittest.TestCase):
             seen = collections.Counter(pool.map(lambda _: self.outcome(self.open(*request)), range(CLIENTS)))
         self.assertLess(seen["busy"], CLIENTS)
         if IS_FULL:
-            peak = re.search(r"VmHWM:\s*(\d+)", Path(f"/proc/{self.node.process.pid}/status").read_text())
-            seconds = time.monotonic() - began
-            print(
-                f"{request[0][:70]}: {dict(seen)}, {seconds:.0f} s, peak {int(peak[1]) >> 10} MiB", flush=True
-            )
+            peak, seconds = int(launcher.memory_mib(self.node.process)), time.monotonic() - began
+            print(f"{request[0][:70]}: {dict(seen)}, {seconds:.0f} s, peak {peak} MiB", flush=True)
 
     def test_each_of_40_concurrent_requests_gets_a_whole_response_or_a_clear_error(self):
         api = documents()

@@ -2,14 +2,11 @@
 # pip: http-ece py-vapid pyjwt
 
 import base64
-import http.server
 import json
 import os
 import queue
 import subprocess
 import sys
-import threading
-import urllib.request
 from pathlib import Path
 
 import http_ece
@@ -19,20 +16,15 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat,
 from py_vapid import Vapid02
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "outbound"))
-from harness import Customer, node, request
+from harness import Customer, launcher, node, request
 
 TEXT = "Grüße 👋 from the shop"
 received = queue.Queue()
 
 
-class PushService(http.server.BaseHTTPRequestHandler):
-    def do_POST(self):
-        received.put((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(201)
-        self.end_headers()
-
-    def log_message(self, *_):
-        pass
+def push_service(request):
+    received.put((request.headers, request.body))
+    return 201, ""
 
 
 def base64url(data):
@@ -43,8 +35,7 @@ def point(key):
     return base64url(key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint))
 
 
-service = http.server.HTTPServer(("127.0.0.1", 0), PushService)
-threading.Thread(target=service.serve_forever, daemon=True).start()
+service = launcher.MockServer(push_service)
 host = f"127.0.0.1:{service.server_port}"
 # The command of docs/administration/push.md.
 pem = subprocess.check_output(
@@ -69,10 +60,7 @@ with node(tables, ['wait = "2s"', f'say = "{TEXT}"', 'wait = "1h"']) as url:
         "endpoint": f"http://{host}/a",
         "keys": {"p256dh": point(browser), "auth": base64url(auth)},
     }
-    headers = {"Authorization": f"Bearer {customer.token}", "Content-Type": "application/json"}
-    urllib.request.urlopen(
-        urllib.request.Request(f"{customer.url}/push/d", json.dumps(body).encode(), headers, method="PUT")
-    )
+    request(f"{customer.url}/push/d", body, customer.token, method="PUT")
 
     headers, encrypted = received.get(timeout=30)
     assert Vapid02.verify(headers["Authorization"])

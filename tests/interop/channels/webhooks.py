@@ -2,42 +2,27 @@
 # pip: standardwebhooks
 
 import base64
-import hashlib
-import http.server
-import json
 import os
 import queue
 import sys
-import tempfile
-import threading
-import urllib.request
 from pathlib import Path
 
 from standardwebhooks.webhooks import Webhook, WebhookVerificationError
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 import launcher
+from launcher import KEY_SHA256
 
-KEY = "hk_" + os.urandom(32).hex()
 SECRETS = ["whsec_" + base64.b64encode(os.urandom(24)).decode() for _ in range(3)]
 TEXT = 'Grüße, 世界 \U0001f44b "quoted"\nsecond line'
 requests = queue.Queue()
+# The consumer rejects its first request, so that a retry is verified too.
+statuses = iter([503])
 
 
-class Consumer(http.server.BaseHTTPRequestHandler):
-    """Rejects its first request, so that a retry is verified too."""
-
-    status = 503
-
-    def do_POST(self):
-        requests.put((self.rfile.read(int(self.headers["Content-Length"])), dict(self.headers)))
-        self.send_response(Consumer.status)
-        Consumer.status = 204
-        self.send_header("Content-Length", "0")
-        self.end_headers()
-
-    def log_message(self, *_):
-        pass
+def consume(request):
+    requests.put((request.body, dict(request.headers)))
+    return next(statuses, 204), ""
 
 
 def configuration(port):
@@ -57,7 +42,7 @@ def configuration(port):
         step = "agent"
         queue = "shop"
         [key.admin]
-        key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
+        key_sha256 = "{KEY_SHA256}"
         roles = ["admin"]
         units = ["shop"]
         [webhook.crm]
@@ -67,13 +52,6 @@ def configuration(port):
         events = ["created", "message", "closed", "stopped"]
         audience = "staff"
     """
-
-
-def post(url, body, token=None):
-    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with opener.open(urllib.request.Request(url, json.dumps(body).encode(), headers), timeout=30) as response:
-        return json.load(response)
 
 
 def is_rejected(secret, body, headers):
@@ -96,26 +74,21 @@ def verified(count):
     return payloads
 
 
-def check(urls):
-    created = post(f"{urls['public']}/v1/sessions", {"service": "shop", "nick": "Cleo", "text": TEXT})
-    post(f"{urls['public']}/v1/sessions/{created['session']}/close", {}, created["token"])
+def check(node):
+    created = node.call("/v1/sessions", {"service": "shop", "nick": "Cleo", "text": TEXT}, None, "public")
+    node.call(f"/v1/sessions/{created['session']}/close", {}, created["token"], "public")
     rejected, *accepted = verified(5)
     assert rejected == accepted[0]
     types = [payload["type"] for _, payload in accepted]
     assert types == ["session.created", "session.message", "session.closed", "session.stopped"], types
     assert accepted[1][1]["data"]["event"]["text"] == TEXT
-    replayed = post(f"{urls['staff']}/v1/webhooks/crm/replay", {"session": created["session"]}, KEY)
+    replayed = node.call("/v1/webhooks/crm/replay", {"session": created["session"]})
     assert replayed == {"sent": 4, "next": None} and verified(4) == accepted, replayed
     print("9 requests verified")
 
 
-def main():
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Consumer)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    with tempfile.TemporaryDirectory() as directory:
-        Path(directory, "center.toml").write_text(configuration(server.server_port))
-        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory) as node:
-            check(node.addresses)
-
-
-main()
+with (
+    launcher.MockServer(consume) as consumer,
+    launcher.Node([os.environ["HOLDFAST_BIN"]], center=configuration(consumer.server_port)) as started,
+):
+    check(started)

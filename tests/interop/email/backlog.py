@@ -3,14 +3,12 @@
 Every email has its own sender and 4 KB of quoted text. Every second one is HTML, and every tenth has a file.
 """
 
-import os
-import re
 import sys
 import time
-from pathlib import Path
 
 import launcher
 from harness import Node, attach, channel, compose, until
+from launcher import cpu_seconds
 from servers import MailServers
 
 ADDED_MB_MAX = 150
@@ -29,16 +27,7 @@ def email(number):
 
 
 def megabytes(node, field):
-    return (
-        int(re.search(rf"{field}:\s+(\d+)", Path(f"/proc/{node.process.pid}/status").read_text())[1])
-        * 1024
-        / 1e6
-    )
-
-
-def cpu_seconds(node):
-    fields = Path(f"/proc/{node.process.pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+    return launcher.memory_mib(node.process, field) * 2**20 / 1e6
 
 
 def measure(count):
@@ -46,13 +35,13 @@ def measure(count):
         servers.send("backlog", *map(email, range(count)))
         until("the backlog", lambda: servers.count("backlog") == count, 600)
         until("the reader", (servers.root / "mail/help/.Review").exists)
-        before, start, used = megabytes(node, "VmRSS"), time.monotonic(), cpu_seconds(node)
+        before, start, used = megabytes(node, "VmRSS"), time.monotonic(), cpu_seconds(node.process)
         (servers.root / "mail/backlog/new").rename(servers.root / "mail/help/new")
         launcher.until(
             "the inbox", lambda: servers.count("help", "Processed") == count, 60 + count, count / 4000
         )
         seconds, added = time.monotonic() - start, megabytes(node, "VmHWM") - before
-        cpu = cpu_seconds(node) - used
+        cpu = cpu_seconds(node.process) - used
         until("every conversation", lambda: len(list(node.records())) == count)
     print(
         f"{count} emails: {seconds:.1f} s, {cpu / count * 1000:.1f} ms of CPU each, {added:.0f} MB added",

@@ -3,23 +3,21 @@
 import email
 import email.policy
 import email.utils
-import hashlib
 import json
 import os
 import re
 import signal
 import sys
 import tempfile
-import urllib.request
 import uuid
 from email.message import EmailMessage
 from pathlib import Path
 
 import launcher
+from launcher import KEY, KEY_SHA256
 from servers import PASSWORD
 
 BINARY = os.environ["HOLDFAST_BIN"]
-KEY = "hk_" + "0123456789abcdef" * 4
 DEMO = (Path(__file__).resolve().parents[3] / "config/demo.toml").read_text()
 DEMO = DEMO.replace("capacity = 5", "capacity = 20").replace(
     "[queue.support]", "[queue.support]\npull = true"
@@ -27,7 +25,7 @@ DEMO = DEMO.replace("capacity = 5", "capacity = 20").replace(
 CENTER = f"""
 {DEMO}
 [key.tests]
-key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
+key_sha256 = "{KEY_SHA256}"
 roles = ["supervisor", "admin"]
 units = ["demo", "bank"]
 [unit.bank]
@@ -146,38 +144,20 @@ def files_of(message):
 
 class Node(launcher.Node):
     def __init__(self, servers, tables, settings=None, wrapper=()):
-        directory = Path(tempfile.mkdtemp(dir=servers.root))
-        (directory / "center.toml").write_text(CENTER + tables)
         self.threads = {}
+        settings = {"SSL_CERT_FILE": str(servers.root / "ca.pem")} | (settings or {})
         super().__init__(
-            [*wrapper, BINARY], directory, {"SSL_CERT_FILE": str(servers.root / "ca.pem")} | (settings or {})
+            [*wrapper, BINARY], tempfile.mkdtemp(dir=servers.root), settings, center=CENTER + tables
         )
 
     def __exit__(self, failure, *_):
-        self.kill()
         if failure:
             print((self.directory / "log").read_text()[-3000:], file=sys.stderr)
-
-    def call(self, path, body=None, token=KEY, listener="staff", method=None):
-        is_file = isinstance(body, bytes)
-        data = body if is_file or body is None else json.dumps(body).encode()
-        headers = {"Content-Type": "application/octet-stream" if is_file else "application/json"}
-        headers |= {"Authorization": f"Bearer {token}"} if token else {}
-        request = urllib.request.Request(self.addresses[listener] + path, data, headers, method=method)
-        try:
-            with urllib.request.urlopen(request, timeout=30) as response:
-                content = response.read()
-                return json.loads(content) if "json" in response.headers.get("Content-Type", "") else content
-        except urllib.error.HTTPError as error:
-            error.add_note(f"{path}: {error.read().decode()}")
-            raise
+        super().__exit__()
 
     def send_email(self, path, key, pieces, token=KEY):
         headers = {"Content-Type": "multipart/form-data; boundary=form", "Idempotency-Key": key}
-        headers["Authorization"] = f"Bearer {token}"
-        request = urllib.request.Request(self.addresses["staff"] + path, pieces, headers)
-        with urllib.request.urlopen(request, timeout=30) as response:
-            return json.load(response)
+        return self.call(path, pieces, token, headers=headers)
 
     def act(self, session, name, token=KEY, **body):
         return self.call(f"/v1/sessions/{session}/{name}", {"id": uuid.uuid4().hex} | body, token)

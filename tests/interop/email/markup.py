@@ -7,8 +7,9 @@ Each of SHAPES is read at a usual size and at ten times that size. Each of HOSTI
 import sys
 from pathlib import Path
 
-from backlog import cpu_seconds, megabytes
+from backlog import megabytes
 from harness import Node, channel, compose, until
+from launcher import cpu_seconds
 from servers import MailServers
 
 SERVICE = '[service.team]\nunit = "demo"\nqueue = "support"\nasync = true\ninbox = true\n'
@@ -71,12 +72,12 @@ def receive_hostile(servers, node, sender, parts):
     message.make_mixed()
     for html in parts:
         message.add_attachment(html.encode(), "text", "html", disposition="inline")
-    used = cpu_seconds(node)
+    used = cpu_seconds(node.process)
     servers.send("help", message, compose(f"after-{sender}", "Hello"))
     for name in (sender, f"after-{sender}"):
         node.session(name)
     until("the mailbox", lambda: servers.count("help") == 0)
-    return cpu_seconds(node) - used
+    return cpu_seconds(node.process) - used
 
 
 def measure(servers, shape, size, count):
@@ -97,9 +98,9 @@ def measure(servers, shape, size, count):
     with Node(servers, SERVICE + channel(servers, "help", service="team")) as node:
         receive(messages[:1])
         Path(f"/proc/{node.process.pid}/clear_refs").write_text("5")
-        memory, used = megabytes(node, "VmRSS"), cpu_seconds(node)
+        memory, used = megabytes(node, "VmRSS"), cpu_seconds(node.process)
         receive(messages[1:])
-        cost = (cpu_seconds(node) - used) / count, megabytes(node, "VmHWM") - memory
+        cost = (cpu_seconds(node.process) - used) / count, megabytes(node, "VmHWM") - memory
         until("the mailbox", lambda: servers.count("help") == 0)
     return cost
 

@@ -4,17 +4,16 @@ If `mailpit` is installed, it also prints how well mail programs support the HTM
 """
 
 import contextlib
-import json
 import os
 import shutil
 import smtplib
 import sqlite3
 import subprocess
 import sys
-import urllib.request
 from pathlib import Path
 
 from harness import compose, new_text
+from launcher import call
 from servers import PASSWORD, is_listening, kill, until
 from test_template import Shop
 
@@ -92,7 +91,7 @@ def score_html(stack, servers, emails):
     for message in emails:
         with smtplib.SMTP("127.0.0.1", smtp, "shop.test") as client:
             client.send_message(message)
-        check = json.load(urllib.request.urlopen(f"{url}/api/v1/message/latest/html-check"))
+        check = call(f"{url}/api/v1/message/latest/html-check", seconds=None)
         print(message["Subject"], {name: round(value) for name, value in check["Total"].items()})
 
 

@@ -15,7 +15,6 @@ import os
 import re
 import subprocess
 import sys
-import tempfile
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -23,8 +22,9 @@ from pathlib import Path
 
 import drill
 import launcher
-from backlog import cpu_seconds, megabytes
+from backlog import megabytes
 from harness import BINARY, CENTER, KEY, Node, compose, having, parse, text_of
+from launcher import cpu_seconds
 from servers import MailServers
 
 SLOWDOWN_MAX = 1.5
@@ -62,10 +62,9 @@ def word_rules(lists):
 class PlainNode(Node):
     """A node without mail servers."""
 
-    def __init__(self, directory, tables=None, flags=()):
-        if tables is not None:
-            (directory / "center.toml").write_text(CENTER + CHAT + tables)
-        launcher.Node.__init__(self, [BINARY], directory, None, flags, seconds=3600)
+    def __init__(self, tables=None, flags=()):
+        center = None if tables is None else CENTER + CHAT + tables
+        launcher.Node.__init__(self, [BINARY], flags=flags, seconds=3600, center=center)
 
     def chat(self):
         return self.call("/v1/sessions", {"service": "chat", "nick": "Cora"}, None, "public")
@@ -89,15 +88,6 @@ class PlainNode(Node):
         return int(output.split()[0]), {
             name: int(count) for name, count in re.findall(r"(\S+): (\d+) m", output)
         }
-
-
-@contextlib.contextmanager
-def plain_node(*arguments, **options):
-    with (
-        tempfile.TemporaryDirectory() as directory,
-        PlainNode(Path(directory), *arguments, **options) as node,
-    ):
-        yield node
 
 
 def run_drill(count=1000):
@@ -152,15 +142,12 @@ def cpu_of_sends(node, count):
         "I ordered a blue jacket last week, and it has not arrived yet.",
     )
     connection = http.client.HTTPConnection(node.addresses["public"].split("//")[1])
-    before = cpu_seconds(node)
+    before = cpu_seconds(node.process)
     for number in range(count):
         chat = chats[number % len(chats)]
-        headers = {"Authorization": f"Bearer {chat['token']}", "Content-Type": "application/json"}
-        body = json.dumps({"id": f"m{number}", "text": text})
-        connection.request("POST", f"/v1/sessions/{chat['session']}/messages", body, headers)
-        response = connection.getresponse()
-        assert (response.read() and response.status) < 300, response.status
-    return cpu_seconds(node) - before
+        path, body = f"/v1/sessions/{chat['session']}/messages", {"id": f"m{number}", "text": text}
+        launcher.call(path, body, chat["token"], connection=connection)
+    return cpu_seconds(node.process) - before
 
 
 def run_cpu(count=20_000):
@@ -174,7 +161,7 @@ def run_cpu(count=20_000):
     }
     count, seconds = int(count) // 4, collections.Counter()
     with contextlib.ExitStack() as stack:
-        nodes = {name: stack.enter_context(plain_node(rules)) for name, rules in setups.items()}
+        nodes = {name: stack.enter_context(PlainNode(rules)) for name, rules in setups.items()}
         # Alternating spreads the machine's other load over all setups.
         for _ in range(4):
             seconds.update({name: cpu_of_sends(node, count) for name, node in nodes.items()})
@@ -184,18 +171,17 @@ def run_cpu(count=20_000):
 
 
 def is_idle(node):
-    before = cpu_seconds(node)
+    before = cpu_seconds(node.process)
     time.sleep(2)
-    return cpu_seconds(node) - before < 0.1
+    return cpu_seconds(node.process) - before < 0.1
 
 
 def added_memory(count):
-    with plain_node(flags=["--sample-data", "--sample-conversations", count]) as node:
+    with PlainNode(flags=["--sample-data", "--sample-conversations", count]) as node:
         launcher.until("statistics and the index", lambda: is_idle(node), 3600)
         node.stop()
         node.start()
-        sue = {"agent": "sue", "password": "holdfast-demo", "device": "test"}
-        token = node.call("/v1/sign-in", sue, None)["token"]
+        token = node.sign_in("sue")
         launcher.until("an idle node", lambda: is_idle(node), 3600)
         Path(f"/proc/{node.process.pid}/clear_refs").write_text("5")
         before, start = megabytes(node, "VmRSS"), time.monotonic()
@@ -219,7 +205,7 @@ def run_samples(directory, limit=None):
         chats += [[row["text"]] for row in csv.DictReader(file)]
     chats = chats[:: len(chats) // int(limit)] + chats[:3] if limit else chats
     rules = word_rules([word] for word in WORDS)
-    with plain_node(rules) as live, plain_node("") as recorded:
+    with PlainNode(rules) as live, PlainNode("") as recorded:
 
         def play(node, texts):
             chat = node.chat()

@@ -4,8 +4,6 @@ NAME@shop.test are the channels' mailboxes. All of customer.test shares one mail
 """
 
 import contextlib
-import http.server
-import json
 import os
 import select
 import shutil
@@ -19,7 +17,7 @@ import threading
 import urllib.parse
 from pathlib import Path
 
-from launcher import until
+from launcher import MockServer, until
 
 PASSWORD = "mailbox-password"
 NOBODY = 65534
@@ -136,37 +134,22 @@ def serve(server):
     return server.server_address[1]
 
 
-class OAuth(http.server.ThreadingHTTPServer):
+class OAuth(MockServer):
     """Issues tokens for the mailbox that the client id names, and describes them to Dovecot."""
 
-    class Handler(http.server.BaseHTTPRequestHandler):
-        def do_POST(self):
-            form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
-            token = os.urandom(8).hex()
-            self.server.requests.append(form)
-            self.server.tokens[token] = form["client_id"]
-            rotated = {"refresh_token": f"after-{token}"} if form["client_id"] == "rotating" else {}
-            self.respond(200, {"access_token": token, "expires_in": 3600} | rotated)
-
-        def do_GET(self):
-            name = self.server.tokens.get(self.path.rpartition("=")[2])
-            self.respond(*((200, {"email": f"{name}@shop.test"}) if name else (401, {"error": "expired"})))
-
-        def respond(self, status, body):
-            content = json.dumps(body).encode()
-            self.send_response(status)
-            self.send_header("Content-Type", "application/json")
-            self.send_header("Content-Length", str(len(content)))
-            self.end_headers()
-            self.wfile.write(content)
-
-        def log_message(self, *_):
-            pass
-
     def __init__(self):
-        super().__init__(("127.0.0.1", 0), self.Handler)
         self.requests, self.tokens = [], {}
-        self.url = f"http://127.0.0.1:{serve(self)}"
+        super().__init__(self.respond, {"Content-Type": "application/json"}, methods=("GET", "POST"))
+
+    def respond(self, request):
+        if request.command == "GET":
+            name = self.tokens.get(request.path.rpartition("=")[2])
+            return (200, {"email": f"{name}@shop.test"}) if name else (401, {"error": "expired"})
+        form, token = dict(urllib.parse.parse_qsl(request.body.decode())), os.urandom(8).hex()
+        self.requests.append(form)
+        self.tokens[token] = form["client_id"]
+        rotated = {"refresh_token": f"after-{token}"} if form["client_id"] == "rotating" else {}
+        return 200, {"access_token": token, "expires_in": 3600} | rotated
 
 
 class Proxy(socketserver.ThreadingTCPServer):

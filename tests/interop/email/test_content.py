@@ -213,9 +213,7 @@ class Content(unittest.TestCase):
         path = f"/v1/channels/help/review?cursor={page['cursor']}"
         (last,) = node.call(path)["emails"]
         self.assertEqual((last["reason"], last["subject"]), ("no_sender", "Card **** **** **** 1111"))
-        agent = node.call(
-            "/v1/sign-in", {"device": "test", "agent": "ann", "password": "holdfast-demo"}, None
-        )["token"]
+        agent = node.sign_in("ann")
         self.assertEqual(node.call(path, token=agent)["emails"], [last | {"subject": None}])
 
 

@@ -123,9 +123,7 @@ def setUpModule():
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
     # Links are signed with the rotated keys, but reply tokens must not be.
     node.call("/v1/admin/store/key-rotations", {"overlap": "0s"}, KEY, "ops")
-    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)[
-        "token"
-    ]
+    ann = node.sign_in("ann")
     finished = threading.Event()
     poller = threading.Thread(target=stay_signed_in, args=[finished])
     poller.start()

@@ -3,9 +3,9 @@
 import copy
 import imaplib
 import unittest
-import urllib.error
 
 from harness import Customers, Node, channel, compose, form, quoted, text_of, until
+from launcher import status_of
 from servers import PASSWORD, MailServers, Proxy, read_listed
 
 TABLES = """
@@ -40,8 +40,7 @@ def setUpModule():
         channel(servers, "brief", service="brief", imap=proxied),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, TABLES + "".join(tables))), Customers(servers)
-    body = {"agent": "ann", "password": "holdfast-demo", "device": "test"}
-    ann = node.call("/v1/sign-in", body, None)["token"]
+    ann = node.sign_in("ann")
 
 
 def without_extensions(command):
@@ -99,11 +98,7 @@ def finish(path, expected="complete"):
 
 
 def status(*arguments):
-    try:
-        node.call(*arguments)
-    except urllib.error.HTTPError as error:
-        return error.code
-    return 200
+    return status_of(node.call, *arguments)
 
 
 def review(**keys):

@@ -2,9 +2,9 @@
 
 import imaplib
 import unittest
-import urllib.error
 
 from harness import Customers, Node, channel, compose, text_of, until
+from launcher import status_of
 from servers import PASSWORD, MailServers
 
 TABLES = """
@@ -33,8 +33,7 @@ def setUpModule():
     servers = unittest.enterModuleContext(MailServers(list(services)))
     tables = "".join(channel(servers, name, service=it, rate=100) for name, it in services.items())
     node, customers = unittest.enterModuleContext(Node(servers, TABLES + tables)), Customers(servers)
-    body = {"agent": "ann", "password": "holdfast-demo", "device": "test"}
-    ann = node.call("/v1/sign-in", body, None)["token"]
+    ann = node.sign_in("ann")
 
 
 def deliver(message, mailbox="help"):
@@ -69,11 +68,7 @@ def userdata(session):
 
 
 def status(*arguments):
-    try:
-        node.call(*arguments)
-    except urllib.error.HTTPError as error:
-        return error.code
-    return 200
+    return status_of(node.call, *arguments)
 
 
 def listed(sender, mailbox="help"):

@@ -4,7 +4,6 @@ import base64
 import json
 import re
 import unittest
-import urllib.request
 import uuid
 from html import escape
 from pathlib import Path
@@ -50,8 +49,7 @@ class Shop:
             keys = {"from": f"Northwind Wool <{name}@shop.test>", "signature": SIGNATURE, "rate": 100}
             tables += channel(self.servers, name, service=service, **keys)
         self.node, self.customers = enter(Node(self.servers, tables)), Customers(self.servers)
-        body = {"agent": "ann", "password": "holdfast-demo", "device": "test"}
-        self.ann = self.node.call("/v1/sign-in", body, None)["token"]
+        self.ann = self.node.sign_in("ann")
 
     def find(self, text):
         """The conversation and the message that start with this text."""
@@ -76,13 +74,8 @@ class Shop:
         parts = [b'name="email"\r\n\r\n' + json.dumps(email).encode()]
         parts += [b'name="file"; filename="label.png"\r\n\r\n' + picture] if picture else []
         body = b"".join(b"--part\r\nContent-Disposition: form-data; %b\r\n" % it for it in parts)
-        headers = {
-            "Authorization": f"Bearer {self.ann}",
-            "Content-Type": "multipart/form-data; boundary=part",
-            "Idempotency-Key": uuid.uuid4().hex,
-        }
-        url = f"{self.node.addresses['staff']}/v1/sessions/{session}/messages"
-        urllib.request.urlopen(urllib.request.Request(url, body + b"--part--\r\n", headers)).close()
+        headers = {"Content-Type": "multipart/form-data; boundary=part", "Idempotency-Key": uuid.uuid4().hex}
+        self.node.call(f"/v1/sessions/{session}/messages", body + b"--part--\r\n", self.ann, headers=headers)
 
     def leave_message(self, name, text, language="en"):
         contact = {"email": f"{name}@customer.test", "language": language}

@@ -5,7 +5,6 @@ import os
 import random
 import re
 import unittest
-import urllib.error
 import zipfile
 
 from harness import (
@@ -25,6 +24,7 @@ from harness import (
     text_of,
     until,
 )
+from launcher import status_of
 from servers import MailServers
 
 TABLES = """
@@ -79,12 +79,7 @@ def setUpModule():
     tables += channel(servers, "plain", service="team", authentication_server=None)
     tables += channel(servers, "slow", service="brief", send_delay="3s", signature="{{ agent }}, Shop")
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
-    ann = sign_in("ann")
-
-
-def sign_in(agent):
-    body = {"agent": agent, "password": "holdfast-demo", "device": "test"}
-    return node.call("/v1/sign-in", body, None)["token"]
+    ann = node.sign_in("ann")
 
 
 def deliver(*messages, mailbox="help"):
@@ -122,14 +117,6 @@ def address(session):
 
 def write(to, text, **body):
     return node.call("/v1/sessions", {"channel": "help", "to": to, "text": text} | body, ann)["session"]
-
-
-def status(request, *arguments, **keys):
-    try:
-        request(*arguments, **keys)
-    except urllib.error.HTTPError as error:
-        return error.code
-    return 200
 
 
 def addressed(message, to):
@@ -208,7 +195,7 @@ class Threads(unittest.TestCase):
                 self.assertEqual(node.call(f"/v1/inbox/{session}")["status"], status)
 
     def test_different_authors_do_not_share_an_email(self):
-        session, ben = start(compose("authors", "Who helps?"), "slow"), sign_in("ben")
+        session, ben = start(compose("authors", "Who helps?"), "slow"), node.sign_in("ben")
         node.act(session, "messages", text="From a program")
         node.act(session, "messages", ann, text="From Ann")
         node.act(session, "messages", ben, text="From Ben")
@@ -347,14 +334,14 @@ class Threads(unittest.TestCase):
         node.act(closed, "conclude", ann)
         link = {"token": re.search(r"resume=([\w-]+)", text)[1]}
         token = node.call(f"/v1/sessions/{closed}/resume", link, None, "public")["token"]
-        self.assertEqual(status(node.call, f"/v1/sessions/{closed}/reopen", {}, token, "public"), 403)
+        self.assertEqual(status_of(node.call, f"/v1/sessions/{closed}/reopen", {}, token, "public"), 403)
         session = node.call(f"/v1/sessions/{closed}/continue", {"text": "More"}, token, "public")["session"]
         created = node.events(session, type="created")[0]
         self.assertEqual(created["contact"], {"email": "web@customer.test"})
         self.assertEqual(created["data"]["system.continues"], closed)
         node.wait(session, type="inbox_changed", assignee="ann")
         self.assertEqual(
-            status(node.call, "/v1/sessions", body | {"data": created["data"]}, None, "public"), 403
+            status_of(node.call, "/v1/sessions", body | {"data": created["data"]}, None, "public"), 403
         )
 
 
@@ -386,7 +373,7 @@ class Cc(unittest.TestCase):
     def test_a_bad_cc_is_named_and_its_bounce_does_not_fail_the_email(self):
         session = start(compose("bounce", "Copy them"))
         for cc in (["no address"], ["a@b.test, c@d.test"], [f"c{n}@customer.test" for n in range(11)]):
-            self.assertEqual(status(node.act, session, "messages", ann, text="No", cc=cc), 422)
+            self.assertEqual(status_of(node.act, session, "messages", ann, text="No", cc=cc), 422)
         answer(session, "bounce", "One", cc=["left@gone.test"])
         self.assertIn("left@gone.test", node.wait(session, type="note")[0]["text"])
         self.assertFalse(node.events(session, status="failed"))
@@ -412,9 +399,9 @@ class Compose(unittest.TestCase):
         sent = received("new", "It is late")
         self.assertEqual((sent["Subject"], sent["In-Reply-To"]), ("Your lamp", None))
         self.assertEqual(start(compose("new", "How late?", dmarc="none", parent=sent)), session)
-        self.assertEqual(status(write, "NEW@customer.test", "Again", subject="your lamp"), 409)
+        self.assertEqual(status_of(write, "NEW@customer.test", "Again", subject="your lamp"), 409)
         for to in ("new", "new@customer", "a@b.test, c@d.test", "help@shop.test"):
-            self.assertEqual(status(write, to, "No"), 422)
+            self.assertEqual(status_of(write, to, "No"), 422)
         write("new@customer.test", "No subject")
         self.assertEqual(received("new", "No subject")["Subject"], "Shop support")
 
@@ -429,7 +416,8 @@ class Compose(unittest.TestCase):
         seqs = [node.events(source, **it)[0]["seq"] for it in ({"email": True}, {"kind": "file"})]
         note = node.act(source, "notes", ann, text="Internal")["seq"]
         self.assertEqual(
-            status(write, "maker@customer.test", "No", forward={"session": source, "messages": [note]}), 422
+            status_of(write, "maker@customer.test", "No", forward={"session": source, "messages": [note]}),
+            422,
         )
         copy = write(
             "maker@customer.test",
@@ -453,14 +441,14 @@ class Compose(unittest.TestCase):
         node.call(f"/v1/admin/holds/{hold}", method="DELETE")
         erasure = node.call("/v1/admin/erasures", target | {"reference": "R", "confirmed_count": 2})["id"]
         until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure}")["status"] == "complete")
-        self.assertEqual([status(node.events, it) for it in (source, copy)], [410, 410])
+        self.assertEqual([status_of(node.events, it) for it in (source, copy)], [410, 410])
         self.assertEqual([it for word in words for it in node.call(f"/v1/records?q={word}")["records"]], [])
 
     def test_a_forward_outlives_its_source_and_is_still_exported_held_and_erased(self):
         def is_erased(session):
             node.call("/v1/admin/retention/passes", method="POST")
             until("the pass", lambda: not node.call("/v1/admin/retention")["pass_requested"])
-            return status(node.events, session) == 410
+            return status_of(node.events, session) == 410
 
         def forward(source, mailbox):
             selection = {"session": source, "messages": [node.events(source, email=True)[0]["seq"]]}
@@ -481,7 +469,7 @@ class Compose(unittest.TestCase):
         self.assertEqual({it["session"]: it["held"] for it in preview}, {kept: True})
         node.call(f"/v1/admin/holds/{hold}", method="DELETE")
         node.call("/v1/admin/erasures", target | {"reference": "R", "confirmed_count": 1})
-        until("the erasure", lambda: status(node.events, kept) == 410)
+        until("the erasure", lambda: status_of(node.events, kept) == 410)
 
 
 class Properties(unittest.TestCase):

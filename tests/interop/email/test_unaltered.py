@@ -46,9 +46,7 @@ def setUpModule():
     servers = unittest.enterModuleContext(MailServers(["help", "restored"]))
     tables = TABLES + channel(servers, "help", service="team", rate=100)
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
-    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "t"}, None)[
-        "token"
-    ]
+    ann = node.sign_in("ann", "t")
 
 
 def deliver(message, arrived=None, mailbox="help"):
@@ -228,7 +226,7 @@ class Sent(unittest.TestCase):
             with self.assertRaises(urllib.error.HTTPError) as error:
                 request()
             self.assertEqual(error.exception.code, 422)
-            response = "".join(vars(error.exception).get("__notes__", [])) or error.exception.read().decode()
+            response = error.exception.read().decode()
             self.assertIn("masking exception", response)
         self.assertEqual(node.act(session, "messages", ann, text=IBAN, audience="staff")["masked"], 1)
 

@@ -9,6 +9,7 @@ from pathlib import Path
 from statistics import median
 
 from harness import CASSANDRA, Installation, Node, nodetool
+from launcher import cpu_seconds
 
 SECONDS, ROUNDS = (int(value) for value in [*sys.argv[1:], *["10", "5"][len(sys.argv) - 1 :]])
 # From `cargo xtask corpus`. Synthetic messages would compress far better than real text.
@@ -37,14 +38,9 @@ def stored_bytes(node):
 
 def measure(node):
     """Sends per second, and the node's CPU microseconds per send."""
-
-    def cpu():
-        ticks = Path(f"/proc/{node.process.pid}/stat").read_text().split()[13:15]
-        return sum(map(int, ticks)) * 1e6 / os.sysconf("SC_CLK_TCK")
-
-    used, sent = cpu(), node.sends()
+    used, sent = cpu_seconds(node.process), node.sends()
     rate = run_load(node, f"--synthetic --duration {SECONDS}")
-    return rate, (cpu() - used) / (node.sends() - sent)
+    return rate, 1e6 * (cpu_seconds(node.process) - used) / (node.sends() - sent)
 
 
 def report(name, pairs):

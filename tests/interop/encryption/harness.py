@@ -1,25 +1,19 @@
 """An installation in a temporary directory, with its own Vault, bucket and keyspace."""
 
 import base64
-import hashlib
-import json
 import os
 import shlex
-import socket
 import subprocess
 import tempfile
-import urllib.error
-import urllib.request
 from contextlib import ExitStack
 from pathlib import Path
 
 import launcher
 from cassandra.cluster import Cluster
-from launcher import until
+from launcher import KEY, KEY_SHA256, request, until
 
 BINARY = os.environ["HOLDFAST_BIN"]
 CASSANDRA = os.environ.get("HOLDFAST_CASSANDRA")
-API_KEY = "hk_" + "0" * 64
 PASSWORD = "holdfast-load"
 CENTER = """
 [unit.main]
@@ -43,33 +37,14 @@ queues = ["main"]
 capacity = 50
 password_hash = "{password_hash}"
 """
-OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
-def request(url, body=None, token=None, headers=None):
-    """Returns the status and the body. The status is 0 if there is no response."""
-    headers = (headers or {}) | ({"authorization": f"Bearer {token}"} if token else {})
-    if isinstance(body, dict):
-        body, headers["content-type"] = json.dumps(body).encode(), "application/json"
-    try:
-        response = OPENER.open(urllib.request.Request(url, body, headers), timeout=60)
-    except urllib.error.HTTPError as error:
-        response = error
-    except OSError:
-        return 0, b""
-    with response:
-        return response.status, response.read()
-
-
-def call(url, body=None, token=API_KEY):
-    status, text = request(url, body, token)
-    assert 200 <= status < 300, f"{url}: {status} {text}"
-    return json.loads(text or "{}")
+def call(url, body=None, token=KEY):
+    return launcher.call(url, body, token, 60)
 
 
 def free_address():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return f"127.0.0.1:{listener.getsockname()[1]}"
+    return f"127.0.0.1:{launcher.free_port()}"
 
 
 def nodetool(*arguments):
@@ -87,7 +62,7 @@ class Installation(ExitStack):
             "HOLDFAST_SEARCH__INDEX": "false",
             "HOLDFAST_STORE__DIRECTORY": "n1",
             "HOLDFAST_DECISION_LOG__URL": str(self.home / "decisions"),
-            "HOLDFAST_KEY": API_KEY,
+            "HOLDFAST_KEY": KEY,
         }
         if on_cassandra:
             self.settings |= launcher.cassandra(BINARY, "encryption")
@@ -96,9 +71,8 @@ class Installation(ExitStack):
             self.cql = self.enter_context(Cluster([host], int(port), schema_metadata_enabled=False)).connect()
             self.cql.default_timeout = 120
             self.callback(self.cql.execute, f"DROP KEYSPACE {self.keyspace}")
-        key_hash = hashlib.sha256(API_KEY.encode()).hexdigest()
         password_hash = subprocess.check_output([BINARY, "hash-password"], input=PASSWORD, text=True).strip()
-        center = CENTER.format(word=self.word, key_hash=key_hash, password_hash=password_hash)
+        center = CENTER.format(word=self.word, key_hash=KEY_SHA256, password_hash=password_hash)
         (self.home / "center.toml").write_text(center)
 
     def spawn(self, name, command, settings=None):

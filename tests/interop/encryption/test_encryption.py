@@ -7,8 +7,8 @@ import unittest
 from pathlib import Path
 
 from formats import data_key, decrypt_file, decrypt_row
-from harness import CASSANDRA, PASSWORD, Installation, Node, Vault, call, nodetool, request
-from launcher import until
+from harness import CASSANDRA, PASSWORD, Installation, Node, Vault, call, nodetool
+from launcher import request, until
 
 needs_cassandra = unittest.skipUnless(CASSANDRA, "needs HOLDFAST_CASSANDRA")
 

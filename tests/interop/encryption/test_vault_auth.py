@@ -3,14 +3,12 @@
 import base64
 import json
 import re
-import threading
 import time
 import unittest
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from harness import CASSANDRA, Installation, Node, Vault, call, free_address, request
-from launcher import until
+from harness import CASSANDRA, Installation, Node, Vault, call, free_address
+from launcher import MockServer, request, until
 
 ALERT = "HoldfastEncryptionKeyFailing"
 RULES = Path(__file__).parents[3] / "helm/holdfast/rules/alerts.yaml"
@@ -42,30 +40,22 @@ def start_prometheus(site, node):
     return fires
 
 
-class Kubernetes(ThreadingHTTPServer):
+class Kubernetes(MockServer):
     """Accepts only the token that it issued last. Vault leaves the signature to this API."""
 
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            review = json.loads(self.rfile.read(int(self.headers["content-length"])))
-            is_review = self.path == "/apis/authentication.k8s.io/v1/tokenreviews"
-            review["status"] = {"authenticated": False}
-            if is_review and review["spec"]["token"] == self.server.token:
-                user = {"username": f"system:serviceaccount:{NAMESPACE}:{ACCOUNT}", "uid": UID}
-                review["status"] = {"authenticated": True, "user": user, "audiences": ["vault"]}
-            self.send_response(201)
-            self.end_headers()
-            self.wfile.write(json.dumps(review).encode())
-
-        def log_message(self, *_):
-            pass
-
     def __init__(self, site):
-        super().__init__(("127.0.0.1", 0), self.Handler)
-        self.url, self.token = f"http://127.0.0.1:{self.server_port}", None
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-        site.callback(self.server_close)
-        site.callback(self.shutdown)
+        self.token = None
+        super().__init__(self.respond)
+        site.enter_context(self)
+
+    def respond(self, request):
+        review = json.loads(request.body)
+        is_review = request.path == "/apis/authentication.k8s.io/v1/tokenreviews"
+        review["status"] = {"authenticated": False}
+        if is_review and review["spec"]["token"] == self.token:
+            user = {"username": f"system:serviceaccount:{NAMESPACE}:{ACCOUNT}", "uid": UID}
+            review["status"] = {"authenticated": True, "user": user, "audiences": ["vault"]}
+        return 201, review
 
     def issue(self):
         now = int(time.time())

@@ -70,16 +70,12 @@ def each(machines, action):
 
 def request(port, path, body=None, token=None):
     """Goes through the shared address, and retries while the outcome is unknown."""
-    headers = {"authorization": f"Bearer {token}"} if token else {}
-    if isinstance(body, dict):
-        body, headers["content-type"] = json.dumps(body).encode(), "application/json"
 
     def attempt():
         context = ssl.create_default_context(cafile=CERTIFICATE)
         connection = http.client.HTTPSConnection(ADDRESS, port, timeout=15, context=context)
         try:
-            connection.request("POST" if body else "GET", path, body, headers)
-            response = connection.getresponse()
+            response = launcher.send(path, body, token, connection=connection)
             return None if response.status in (502, 503, 504) else (response.status, response.read())
         except OSError, http.client.HTTPException:
             return None

@@ -5,7 +5,6 @@ began, or was restored earlier, must be there. It starts its own servers; logs a
 """
 
 import argparse
-import hashlib
 import json
 import os
 import random
@@ -15,17 +14,15 @@ import subprocess
 import threading
 import time
 import urllib.error
-import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import launcher
+from launcher import KEY, KEY_SHA256
 
 ROOT = Path(__file__).resolve().parents[3]
 TARGET = Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve()
 HOME = TARGET / "medusa"
-KEY = "hk_" + "0" * 64
-OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # One of the open chats is replaced every second, so the older ones are archived during the snapshots.
 OPEN_CHATS = 40
 CENTER = f"""
@@ -38,7 +35,7 @@ unit = "main"
 queue = "main"
 timers = {{ absent_after = "1h", leave_after = "1d", longest_wait = "1d" }}
 [key.tests]
-key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
+key_sha256 = "{KEY_SHA256}"
 roles = ["supervisor", "admin"]
 units = ["main"]
 """
@@ -71,16 +68,13 @@ def run(*command, settings=None):
 
 def call(url, body=None, token=None):
     """Retries while the outcome is unknown."""
-    headers = {"content-type": "application/json"} | ({"authorization": f"Bearer {token}"} if token else {})
-    request = urllib.request.Request(url, body and json.dumps(body).encode(), headers)
 
     def attempt():
         try:
-            with OPENER.open(request, timeout=60) as response:
-                return json.load(response)
+            return launcher.call(url, body, token, 60)
         except urllib.error.HTTPError as error:
             if error.code not in (429, 503):
-                raise RuntimeError(f"{url}: {error.code} {error.read()}") from error
+                raise
             return None
 
     return launcher.until(url, attempt, 120, 0.5)

@@ -2,7 +2,6 @@
 is too small to follow instructions, so a grammar makes it cite. This checks the path, not the quality of its text."""
 
 import contextlib
-import hashlib
 import json
 import os
 import subprocess
@@ -11,11 +10,10 @@ import tempfile
 import urllib.error
 from pathlib import Path
 
-from harness import Customer, free_port, launcher, process, request, until
+from harness import KEY, Customer, free_port, launcher, process, request, until
 
 BINARY = os.environ["HOLDFAST_BIN"]
 ARTICLES = Path(__file__).resolve().parents[3] / "config/demo-articles.jsonl"
-KEY = "hk_" + "0" * 64
 # Its words are in no article.
 QUESTION = "Postage fees?"
 CENTER = """
@@ -67,8 +65,9 @@ with (
     server(sys.argv[2], "--embeddings") as search,
     tempfile.TemporaryDirectory() as folder,
 ):
-    digest = hashlib.sha256(KEY.encode()).hexdigest()
-    Path(folder, "center.toml").write_text(CENTER.format(digest=digest, search=search, chat=chat))
+    Path(folder, "center.toml").write_text(
+        CENTER.format(digest=launcher.KEY_SHA256, search=search, chat=chat)
+    )
     Path(folder, "questions.csv").write_text(f"question,articles\n{QUESTION},shipping\n")
     # Each character is a token, so this passage is too long for the model.
     Path(folder, "overlong.md").write_text("?!" * 400)

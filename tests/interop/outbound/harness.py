@@ -1,27 +1,20 @@
 """A Holdfast node with one custom flow, and a customer who talks to it."""
 
 import contextlib
-import hashlib
 import json
 import os
-import socket
 import subprocess
 import sys
-import tempfile
-import threading
-import time
-import urllib.request
 import uuid
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 import launcher
 
-KEY = "hk_" + "0123456789abcdef" * 4
+KEY, request, free_port = launcher.KEY, launcher.call, launcher.free_port
 CENTER = f"""
 [key.reader]
-key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
+key_sha256 = "{launcher.KEY_SHA256}"
 roles = ["supervisor"]
 units = ["shop"]
 [unit.shop]
@@ -36,26 +29,14 @@ announce_bots = false
 """
 
 
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
-
-
 def until(what, condition, seconds=120):
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
+    """Also waits for a server that is not listening or not ready."""
+
+    def attempt():
         with contextlib.suppress(OSError):
-            if found := condition():
-                return found
-        time.sleep(0.1)
-    raise TimeoutError(what)
+            return condition()
 
-
-def request(url, body=None, token=None, seconds=30):
-    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
-    data = None if body is None else json.dumps(body).encode()
-    with urllib.request.urlopen(urllib.request.Request(url, data, headers), timeout=seconds) as response:
-        return json.load(response)
+    return launcher.until(what, attempt, seconds, 0.1)
 
 
 @contextlib.contextmanager
@@ -71,25 +52,8 @@ def process(command, **options):
 @contextlib.contextmanager
 def serve(respond):
     """Yields the URL of a server. `respond` turns a path and a JSON body into a status and a text or JSON."""
-
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            status, body = respond(
-                self.path, json.loads(self.rfile.read(int(self.headers["content-length"])))
-            )
-            data = (body if isinstance(body, str) else json.dumps(body)).encode()
-            self.send_response(status)
-            self.send_header("content-length", str(len(data)))
-            self.end_headers()
-            self.wfile.write(data)
-
-        def log_message(self, *_):
-            pass
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
+    with launcher.MockServer(lambda it: respond(it.path, json.loads(it.body))) as server:
+        yield server.url
 
 
 @contextlib.contextmanager
@@ -99,15 +63,12 @@ def node(tables, steps, service_keys="", **environment):
         yield started.addresses["public"]
 
 
-@contextlib.contextmanager
 def started_node(tables, steps, service_keys="", **environment):
     """After `steps`, the flow says "result: RESULT" and queues the customer."""
     steps = [*steps, 'say = "result: {{ result }}"', 'queue = "desk"']
     flow = "".join(f'[[flow.help]]\nstep = "s{index}"\n{step}\n' for index, step in enumerate(steps))
-    with tempfile.TemporaryDirectory() as directory:
-        Path(directory, "center.toml").write_text(f"{CENTER}{service_keys}{flow}{tables}\n")
-        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory, environment) as started:
-            yield started
+    center = f"{CENTER}{service_keys}{flow}{tables}\n"
+    return launcher.Node([os.environ["HOLDFAST_BIN"]], settings=environment, center=center)
 
 
 class Customer:

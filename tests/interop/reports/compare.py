@@ -12,10 +12,12 @@ import json
 import sys
 import tempfile
 import urllib.parse
-import urllib.request
 from pathlib import Path
 
 import duckdb
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+import launcher
 
 COUNTS = [
     "started",
@@ -109,11 +111,7 @@ class Api:
 
     def get(self, path, query):
         query = urllib.parse.urlencode({name: value for name, value in query.items() if value})
-        request = urllib.request.Request(
-            f"{self.url}{path}?{query}", headers={"Authorization": f"Bearer {self.key}"}
-        )
-        with urllib.request.urlopen(request, timeout=300) as response:
-            return response.read()
+        return launcher.call(f"{self.url}{path}?{query}", None, self.key, 300, raw=True)
 
     def save(self, path, query):
         Path(path).write_bytes(self.get("/v1/statistics/export", query))

@@ -3,15 +3,8 @@
 import contextlib
 import json
 import os
-import sys
-import tempfile
-import urllib.request
-from pathlib import Path
 
-from compare import Api, compare, compare_report, connect
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
-import launcher
+from compare import Api, compare, compare_report, connect, launcher
 
 BERLIN = "Europe/Berlin"
 
@@ -20,24 +13,16 @@ def until(what, condition):
     return launcher.until(what, condition, seconds=600, interval=0.2)
 
 
-def sign_in(url):
-    body = json.dumps({"agent": "sue", "password": "holdfast-demo", "device": "duckdb"}).encode()
-    request = urllib.request.Request(f"{url}/v1/sign-in", body, {"Content-Type": "application/json"})
-    with urllib.request.urlopen(request, timeout=30) as response:
-        return Api(url, json.load(response)["token"])
-
-
 @contextlib.contextmanager
 def node(*options):
     """Yields the API of a node whose sample data is counted, and the directory of its nightly export."""
-    with tempfile.TemporaryDirectory() as directory:
-        settings = {"HOLDFAST_EXPORT__URL": "export", "HOLDFAST_SEARCH__INDEX": "false"}
-        flags = ["--sample-data", *options]
-        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory, settings, flags, seconds=600) as started:
-            api = sign_in(started.addresses["staff"])
-            any_day = {"from": "2025-01-01", "to": "2025-01-01"}
-            until("the backfill", lambda: not json.loads(api.get("/v1/statistics", any_day))["backfilling"])
-            yield api, Path(directory, "export")
+    settings = {"HOLDFAST_EXPORT__URL": "export", "HOLDFAST_SEARCH__INDEX": "false"}
+    flags = ["--sample-data", *options]
+    with launcher.Node([os.environ["HOLDFAST_BIN"]], None, settings, flags, seconds=600) as started:
+        api = Api(started.addresses["staff"], started.sign_in("sue", "duckdb"))
+        any_day = {"from": "2025-01-01", "to": "2025-01-01"}
+        until("the backfill", lambda: not json.loads(api.get("/v1/statistics", any_day))["backfilling"])
+        yield api, started.directory / "export"
 
 
 def check_change_of_time(saturday, sunday, monday, hours):

@@ -24,7 +24,7 @@ def tour(documents):
 
 
 def passwords(staff):
-    token = staff.request("POST /v1/sign-in", json={"agent": "ann", "password": PASSWORD}).json()["token"]
+    token = staff.sign_in("ann")
     change = {"current": PASSWORD, "new": "a new password"}
     staff.request("POST /v1/agents/me/password", token, 403, json=change | {"current": "wrong"})
     staff.request("POST /v1/agents/me/password", token, json=change)
