@@ -41,7 +41,8 @@ impl Timeouts {
     }
 }
 
-/// A client of one listener, which reuses its connection.
+/// A client of one listener, which reuses its connection. Its clones share the connection.
+#[derive(Clone)]
 pub struct Client {
     address: SocketAddr,
     agent: ureq::Agent,

@@ -3,8 +3,10 @@
 //!
 //! Workspace dependencies: only `drill-analysis`. Start at `node.rs`.
 
+pub mod api;
 pub mod cassandra;
 pub mod cluster;
+pub mod config;
 pub mod http;
 pub mod node;
 pub mod ports;

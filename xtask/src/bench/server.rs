@@ -1,7 +1,6 @@
 //! The node under measurement: the release binary in a separate process, with a raised open file limit.
 
 use std::ffi::OsStr;
-use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,6 +8,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use holdfast_testkit::cluster::key;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::http;
 use holdfast_testkit::node::{Listeners, Node};
 use holdfast_testkit::wait::now;
@@ -45,28 +45,18 @@ impl Center {
     /// Writes a configuration with the given number of agents. Each agent takes up to `capacity`
     /// conversations at once.
     pub fn write(name: &str, agents: u32, capacity: u32) -> anyhow::Result<Self> {
-        let hash = center::hash(&holdfast())?;
+        let mut config = Config::with_agents("load", &center::hash(&holdfast())?);
         let (key, key_hash) = key::generate(&holdfast())?;
-        let mut text = String::from(
-            "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"60s\"\nlimit = 100000\n\n\
-             [service_defaults]\nleave_message = false\nask_rating = false\n\n\
-             [service.default]\nunit = \"load\"\nqueue = \"load\"\n\n[service.default.limits]\n\
-             events_per_second = 1000000\nburst = 1000000\n",
-        );
-        write!(
-            text,
-            "\n[key.bench]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"load\"]\nkey_sha256 = \"{key_hash}\"\n"
-        )?;
+        config.unit("Load").queue("load", "offer_timeout = '60s'\nlimit = 100000");
+        config.table("service_defaults", "leave_message = false\nask_rating = false");
+        config.service("default", "load", "");
+        config.table("service.default.limits", "events_per_second = 1000000\nburst = 1000000");
+        config.key("bench", &["supervisor", "admin"], &key_hash);
         for number in 1..=agents {
-            write!(
-                text,
-                "\n[agent.{}{number}]\nnick = \"Agent\"\nunits = [\"load\"]\nroles = [\"agent\"]\nqueues = [\"load\"]\n\
-                 capacity = {capacity}\npassword_hash = \"{hash}\"\n",
-                center::PREFIX
-            )?;
+            config.agent(&format!("{}{number}", center::PREFIX), "Agent", &["load"], capacity);
         }
         let file = folder().join(format!("{name}.toml"));
-        std::fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
+        std::fs::write(&file, config.text()).with_context(|| format!("cannot write {}", file.display()))?;
         Ok(Self { file, key })
     }
 }

@@ -5,11 +5,12 @@ use std::net::TcpStream;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, Customer};
 use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
-use super::calls::{call, in_parallel, text};
+use super::calls::in_parallel;
 use super::idle::{Idle, need_files};
 use super::server::{Center, Server};
 use super::{folder, machine};
@@ -40,7 +41,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let sessions = in_parallel(args.count, || Client::new(server.public), |public, _| create(public))?;
     let with_sessions = settled_memory(server.pid())?;
     let mut sockets = Vec::with_capacity(args.count);
-    for (session, token) in &sessions {
+    for Customer { session, token } in &sessions {
         let path = format!("/v1/sessions/{session}/ws?from=0");
         sockets.push(Idle::open(server.public, &path, token).context("while opening sockets")?);
         if sockets.len() % 1_000 == 0 {
@@ -77,10 +78,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Creates a session, and returns its id and token.
-fn create(public: &Client) -> anyhow::Result<(String, String)> {
-    let created = call(public, "/v1/sessions", None, Some(json!({"service": "default", "nick": "Idle"})))?;
-    Ok((text(&created["session"])?, text(&created["token"])?))
+fn create(public: &Client) -> anyhow::Result<Customer> {
+    Api::patient(public.clone(), "").create(&json!({"service": "default", "nick": "Idle"}), None)
 }
 
 fn attend(sockets: &mut [Idle]) -> anyhow::Result<()> {
@@ -108,7 +107,7 @@ fn server_share(server: &Server) -> anyhow::Result<f64> {
 /// The p99 latency of 200 sequential sends by one customer, in milliseconds.
 fn probe(server: &Server) -> anyhow::Result<f64> {
     let client = Client::new(server.public);
-    let (session, token) = create(&client)?;
+    let Customer { session, token } = create(&client)?;
     let mut latencies = Vec::new();
     for number in 0..200 {
         let began = now();

@@ -22,8 +22,6 @@ pub mod soak;
 pub mod testbed;
 mod upgrade;
 
-pub use channels::staff::Staff;
-
 use std::path::PathBuf;
 
 use anyhow::Context as _;

@@ -1,12 +1,12 @@
 //! The contact center configuration for a load test: one service, and enough agents for all sessions. The
 //! agents' password is public, so this configuration must not be used in production.
 
-use std::fmt::Write as _;
 use std::io::Write as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::config::Config;
 
 /// The password of all agents in a load test.
 pub const PASSWORD: &str = "holdfast-load";
@@ -16,27 +16,20 @@ pub const PREFIX: &str = "load-";
 
 /// Writes the configuration for `sessions` concurrent sessions and `agents` agents.
 pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
-    let hash = hash(holdfast)?;
+    let mut config = Config::with_agents("load", &hash(holdfast)?);
     // A closed conversation still uses the agent's capacity until the agent has finished the wrap-up, so each
     // agent needs a little more capacity than `sessions / agents`.
     let capacity = sessions.div_ceil(agents.max(1)) + 5;
+    config.unit("Load").queue("load", "offer_timeout = \"30s\"\nlimit = 100000");
+    config.service("default", "load", "anonymous = true\nleave_message = false\nask_rating = false");
+    config.table("service.default.limits", "events_per_second = 1000000\nburst = 1000000");
     // Synthetic agents send no messages, so the default idle timer would requeue every chat after ten
     // minutes.
-    let mut text = String::from(
-        "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"30s\"\n\
-         limit = 100000\n\n[service.default]\nunit = \"load\"\nqueue = \"load\"\nanonymous = true\n\
-         leave_message = false\nask_rating = false\n\
-         [service.default.limits]\nevents_per_second = 1000000\nburst = 1000000\n\
-         [service.default.timers]\nidle_alert_after = \"24h\"\n",
-    );
+    config.table("service.default.timers", "idle_alert_after = \"24h\"");
     for number in 1..=agents {
-        write!(
-            text,
-            "\n[agent.{PREFIX}{number}]\nnick = \"Agent {number}\"\nunits = [\"load\"]\nroles = [\"agent\"]\n\
-             queues = [\"load\"]\ncapacity = {capacity}\npassword_hash = \"{hash}\"\n"
-        )?;
+        config.agent(&format!("{PREFIX}{number}"), &format!("Agent {number}"), &["load"], capacity);
     }
-    std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
+    std::fs::write(file, config.text()).with_context(|| format!("cannot write {}", file.display()))
 }
 
 /// The hash of [`PASSWORD`].

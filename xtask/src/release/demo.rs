@@ -5,8 +5,9 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context as _, ensure};
-use holdfast_testkit::http::{self, Client};
+use anyhow::ensure;
+use holdfast_testkit::api::{Api, Customer, items};
+use holdfast_testkit::http;
 use holdfast_testkit::node::{Listeners, Node};
 use holdfast_testkit::wait::Wait;
 use serde_json::{Value, json};
@@ -62,56 +63,23 @@ fn check_page(listener: SocketAddr, path: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A signed-in agent or a customer.
-struct Party {
-    listener: SocketAddr,
-    token: String,
-}
-
-impl Party {
-    fn get(&self, path: &str) -> anyhow::Result<String> {
-        Ok(http::get(self.listener, path, Some(&self.token))?.body)
-    }
-
-    fn post(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
-        post(self.listener, path, Some(&self.token), body)
-    }
-}
-
-fn post(listener: SocketAddr, path: &str, token: Option<&str>, body: &Value) -> anyhow::Result<Value> {
-    let response = Client::new(listener).send("POST", path, (token, Some(&body.to_string())))?;
-    ensure!((200..300).contains(&response.status), "POST {path}: {} {}", response.status, response.body);
-    serde_json::from_str(&response.body).with_context(|| format!("POST {path}: the response is not JSON"))
-}
-
-fn text(value: &Value, key: &str) -> anyhow::Result<String> {
-    value[key].as_str().map(str::to_owned).with_context(|| format!("the response has no {key}"))
-}
-
 fn chat(public: SocketAddr, staff: SocketAddr) -> anyhow::Result<()> {
-    let credentials = json!({"agent": "ann", "password": "holdfast-demo", "device": "release-check"});
-    let agent =
-        Party { listener: staff, token: text(&post(staff, "/v1/sign-in", None, &credentials)?, "token")? };
-    agent.post("/v1/agents/me/state", &json!({"state": "ready"}))?;
+    let agent = Api::direct(staff, "").sign_in("ann", "holdfast-demo", Some("release-check"), None)?;
+    let post = |path: &str, body: &Value| Api::direct(staff, &agent).post_once(path, body, None);
+    post("/v1/agents/me/state", &json!({"state": "ready"}))?;
     let request = json!({"service": "support", "nick": "Customer", "text": QUESTION});
-    let created = post(public, "/v1/sessions", None, &request)?;
-    let session = text(&created, "session")?;
-    let customer = Party { listener: public, token: text(&created, "token")? };
+    let Customer { session, token } = Api::direct(public, "").create(&request, None)?;
     let offer = Wait::within(TIMEOUT).until("an offer", || {
-        let state: Value = serde_json::from_str(&agent.get("/v1/agents/me/events?from=0")?)?;
-        Ok(state["offers"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .find(|offer| offer["session"] == session)
-            .cloned())
+        let state = Api::direct(staff, &agent).get("/v1/agents/me/events?from=0")?;
+        Ok(items(&state["offers"]).iter().find(|offer| offer["session"] == session).cloned())
     })?;
     let reservation = offer["reservation"].to_string();
     let accept = format!("/v1/offers/{}/accept", reservation.trim_matches('"'));
-    agent.post(&accept, &json!({"session": session, "id": "accept"}))?;
-    agent.post(&format!("/v1/sessions/{session}/messages"), &json!({"id": "reply", "text": REPLY}))?;
+    post(&accept, &json!({"session": session, "id": "accept"}))?;
+    post(&format!("/v1/sessions/{session}/messages"), &json!({"id": "reply", "text": REPLY}))?;
     let events = format!("/v1/sessions/{session}/events?from=0");
-    ensure!(agent.get(&events)?.contains(QUESTION), "the agent did not receive the customer's message");
-    ensure!(customer.get(&events)?.contains(REPLY), "the customer did not receive the agent's reply");
+    let read = |listener, token: &str| http::get(listener, &events, Some(token)).map(|page| page.body);
+    ensure!(read(staff, &agent)?.contains(QUESTION), "the agent did not receive the customer's message");
+    ensure!(read(public, &token)?.contains(REPLY), "the customer did not receive the agent's reply");
     Ok(())
 }

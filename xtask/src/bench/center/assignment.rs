@@ -1,9 +1,11 @@
 //! `bench center --open N`: what the assignment job adds to a node. All agents serve one queue and start at its
 //! limit, and the other open conversations are unassigned.
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use anyhow::ensure;
+use holdfast_testkit::api::Api;
 use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::{Wait, now, pause};
 use serde_json::json;
@@ -11,7 +13,7 @@ use serde_json::json;
 use super::desks::{self, Desks, TIMEOUTS, name};
 use super::work::Actor;
 use super::{ROUND, Run, cores, repeat};
-use crate::bench::calls::{call, in_parallel, text};
+use crate::bench::calls::in_parallel;
 use crate::bench::folder;
 use crate::bench::server::{Center, Server};
 
@@ -26,7 +28,7 @@ fn configure(agents: usize) -> anyhow::Result<Center> {
         .replace("[queue.load]", &format!("[queue.load]\nassign_up_to = {LIMIT}"))
         + "[service.mail]\nunit = 'load'\nqueue = 'load'\nasync = true\ninbox = true\n\
            timers = { absent_after = '1s', leave_after = '2s' }\n"
-        + &desks::configuration(agents, "load", |_| "load".to_owned())?;
+        + &desks::configuration(agents, "load", |_| "load".to_owned());
     std::fs::write(&center.file, text)?;
     Ok(center)
 }
@@ -34,22 +36,19 @@ fn configure(agents: usize) -> anyhow::Result<Center> {
 /// Fills the inbox, and returns the assigned conversations, by agent.
 fn fill(server: &Server, key: &str, (agents, open): (usize, usize)) -> anyhow::Result<Vec<String>> {
     let body = json!({"service": "mail", "nick": "Kim", "text": "Where is my order?"});
-    let create =
-        |public: &Client, _| text(&call(public, "/v1/sessions", None, Some(body.clone()))?["session"]);
-    let mut sessions = in_parallel(open - 1, || Client::new(server.public), create)?;
-    let (last, staff) =
-        (format!("/v1/sessions/{}", create(&Client::new(server.public), 0)?), Client::new(server.staff));
-    let has_entered = || Ok(call(&staff, &last, Some(key), None)?["head"].get("inbox").map(drop));
-    SETUP.until("the last conversation in the inbox", has_entered)?;
+    let connect = |listener: SocketAddr, key: &str| Api::patient(Client::new(listener), key);
+    let create = |public: &Api, _| public.create(&body, None).map(|customer| customer.session);
+    let mut sessions = in_parallel(open - 1, || connect(server.public, ""), create)?;
+    let last = format!("/v1/sessions/{}", create(&connect(server.public, ""), 0)?);
+    let staff = connect(server.staff, key);
+    SETUP.until("the last conversation in the inbox", || {
+        Ok(staff.get(&last)?["head"].get("inbox").map(drop))
+    })?;
     sessions.truncate(agents * LIMIT);
-    in_parallel(
-        sessions.len(),
-        || Client::new(server.staff),
-        |staff, number| {
-            let path = format!("/v1/sessions/{}/transfer", sessions[number]);
-            call(staff, &path, Some(key), Some(json!({"agent": name(number / LIMIT)}))).map(drop)
-        },
-    )?;
+    let assign = |staff: &Api, number: usize| {
+        staff.act(&sessions[number], "transfer", &json!({"agent": name(number / LIMIT)}))
+    };
+    in_parallel(sessions.len(), || connect(server.staff, key), assign)?;
     Ok(sessions)
 }
 
@@ -99,7 +98,7 @@ impl Run<'_> {
         let (first, second) = assigned.split_at(assigned.len() / 2);
         let on = self.while_completing((server, key), desks, first)?;
         let staff = Client::with_timeouts(server.staff, TIMEOUTS);
-        let mine = call(&staff, "/v1/inbox?view=mine", desks.token(0), None)?;
+        let mine = Api::patient(staff.clone(), desks.token(0)).get("/v1/inbox?view=mine")?;
         let refilled = mine["entries"].as_array().map_or(0, Vec::len);
         ensure!(refilled == LIMIT, "the first agent has {refilled} conversations instead of {LIMIT}");
         let edits =
@@ -124,11 +123,8 @@ impl Run<'_> {
     ) -> anyhow::Result<f64> {
         let pace = (now(), COMPLETE_EVERY, now() + ROUND + self.phase);
         let complete = move || {
-            let staff = Client::with_timeouts(server.staff, TIMEOUTS);
-            let conclude = |session: &String| {
-                let path = format!("/v1/sessions/{session}/conclude");
-                call(&staff, &path, Some(key), Some(json!({"dismiss": true}))).map(drop)
-            };
+            let staff = Api::patient(Client::with_timeouts(server.staff, TIMEOUTS), key);
+            let conclude = |session: &String| staff.act(session, "conclude", &json!({"dismiss": true}));
             repeat(desks, pace, |step| sessions.get(step).map_or(Ok(()), conclude))
         };
         std::thread::scope(|scope| {

@@ -2,7 +2,6 @@
 //! Of 20 pages, one is a supervisor's board, two are desks that show Team, and the others show Mine.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::net::SocketAddr;
 use std::sync::atomic::Ordering::Relaxed;
@@ -12,12 +11,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
+use holdfast_testkit::api::{Api, field};
+use holdfast_testkit::config::Config;
 use holdfast_testkit::http::{Client, Timeouts};
 use holdfast_testkit::wait::{Wait, now, pause};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::requests::{Occasion, Pages};
-use crate::bench::calls::{call, in_parallel, text};
+use crate::bench::calls::in_parallel;
 use crate::bench::idle::Idle;
 
 /// Staff per supervisor.
@@ -45,19 +46,14 @@ pub const fn supervises(number: usize) -> bool {
 }
 
 /// The agents' tables. `queue` names the queue of each, by a number from 0.
-pub fn configuration(count: usize, unit: &str, queue: impl Fn(usize) -> String) -> anyhow::Result<String> {
-    let mut tables = String::new();
+pub fn configuration(count: usize, unit: &str, queue: impl Fn(usize) -> String) -> String {
+    let mut config = Config::with_agents(unit, HASH);
     for number in 0..count {
-        let roles = if supervises(number) { "'agent', 'supervisor'" } else { "'agent'" };
-        writeln!(
-            tables,
-            "\n[agent.{}]\nnick = 'Agent {number}'\nunits = ['{unit}']\nroles = [{roles}]\nqueues = ['{}']\n\
-             capacity = 3\npassword_hash = '{HASH}'",
-            name(number),
-            queue(number)
-        )?;
+        let roles: &[&str] = if supervises(number) { &["agent", "supervisor"] } else { &["agent"] };
+        let keys = format!("queues = ['{}']\ncapacity = 3", queue(number));
+        config.account(&name(number), &format!("Agent {number}"), roles, &keys);
     }
-    Ok(tables)
+    config.text()
 }
 
 /// Totals since the desks were opened.
@@ -153,8 +149,8 @@ impl Desks {
         ensure!(count > 0 && !staff.is_empty(), "there must be at least one desk and one node");
         let clients = || staff.iter().copied().map(Client::new).collect::<Vec<_>>();
         let sign_in = |clients: &Vec<Client>, number: usize| {
-            let body = json!({"agent": name(number), "password": PASSWORD, "device": "bench"});
-            text(&call(&clients[number % staff.len()], "/v1/sign-in", None, Some(body))?["token"])
+            let client = Api::patient(clients[number % staff.len()].clone(), "");
+            client.sign_in(&name(number), PASSWORD, Some("bench"), None)
         };
         let first = Pages::load(&Client::new(staff[0]), &sign_in(&clients(), 0)?)?;
         // In an earlier release's cluster, concurrent sign-ins contend in Paxos until they time out.
@@ -227,8 +223,8 @@ impl Desks {
         figures
     }
 
-    pub(super) fn token(&self, number: usize) -> Option<&str> {
-        self.0.tokens.get(number).map(String::as_str)
+    pub(super) fn token(&self, number: usize) -> &str {
+        self.0.tokens.get(number).map_or("", String::as_str)
     }
 
     /// The desk that was offered a conversation, and its reservation.
@@ -330,8 +326,8 @@ impl Shared {
         ensure!(!frame.starts_with(b"{\"refused\""), "{}", String::from_utf8_lossy(frame));
         if frame.starts_with(b"{\"offer\"") {
             let frame: Value = serde_json::from_slice(frame)?;
-            let session = text(&frame["offer"]["session"])?;
-            let reservation = text(&frame["offer"]["reservation"])?;
+            let session = field(&frame["offer"], "session")?;
+            let reservation = field(&frame["offer"], "reservation")?;
             lock(&self.offers).insert(session, (number, reservation));
         }
         Ok(())

@@ -12,11 +12,12 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
+use holdfast_testkit::api::Customer;
 use holdfast_testkit::wait::{now, pause};
 
 use self::desks::{Desks, TEAM, supervises};
 use self::requests::Occasion;
-use self::work::{Actor, Conversation};
+use self::work::Actor;
 use super::calls::in_parallel;
 use super::idle::need_files;
 use super::server::{Center, Server};
@@ -101,7 +102,7 @@ fn configure(binary: &Path, agents: usize) -> anyhow::Result<Center> {
     for desk in (0..agents).step_by(TEAM) {
         writeln!(text, "[queue.{}]\nunit = 'load'\npull = true", queue_of(desk))?;
     }
-    text += &desks::configuration(agents, "load", queue_of)?;
+    text += &desks::configuration(agents, "load", queue_of);
     std::fs::write(&center.file, text)?;
     Ok(center)
 }
@@ -189,11 +190,7 @@ impl Run<'_> {
 
     /// Creates the initial conversations, and records the figures that are measured without load. Returns the
     /// parked conversations.
-    fn prepare(
-        &mut self,
-        (server, key): (&Server, &str),
-        desks: &Desks,
-    ) -> anyhow::Result<Vec<Conversation>> {
+    fn prepare(&mut self, (server, key): (&Server, &str), desks: &Desks) -> anyhow::Result<Vec<Customer>> {
         let actor = || Actor::new(server, key, desks);
         let parked =
             in_parallel(self.agents / FILLED_EVERY, actor, |actor, at| actor.fill(at * FILLED_EVERY))?;
@@ -256,7 +253,7 @@ impl Run<'_> {
         &mut self,
         (server, key): (&Server, &str),
         desks: &Desks,
-        parked: &[Conversation],
+        parked: &[Customer],
     ) -> anyhow::Result<f64> {
         let agents = self.agents;
         let began = now();

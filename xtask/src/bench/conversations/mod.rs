@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{anyhow, ensure};
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cassandra::{self, ClusterLayout, Compilers, Settings, Version};
 use holdfast_testkit::cluster::control::Guard;
 use holdfast_testkit::cluster::key;
@@ -15,7 +16,6 @@ use holdfast_testkit::http;
 use holdfast_testkit::wait::{Wait, now};
 
 use self::client::Client;
-use super::calls::call;
 use super::{existing_file, folder, holdfast};
 use crate::drill::testbed;
 use crate::load::center;
@@ -153,7 +153,7 @@ impl Nodes {
         let plan = testbed::draw(folder().join("conversations"), (binary.to_owned(), store), 3)?;
         let (key, key_hash) = key::generate(binary)?;
         let file = folder().join("conversations.toml");
-        std::fs::write(&file, client::center(args.clients, &center::hash(binary)?, &key_hash)?)?;
+        std::fs::write(&file, client::center(args.clients, &center::hash(binary)?, &key_hash))?;
         Ok(Self { cluster: testbed::settle(plan, &file)?.0, key })
     }
 
@@ -179,18 +179,17 @@ impl Nodes {
     /// Waits until every node's index and the statistics have all conversations.
     fn catch_up(&self, count: u64) -> anyhow::Result<()> {
         for slot in &self.cluster.0.plan.nodes {
-            let staff = http::Client::new(slot.staff());
-            let get = |path: &str| call(&staff, path, Some(&self.key), None);
+            let staff = Api::patient(http::Client::new(slot.staff()), &self.key);
             let found = CATCH_UP.retry("the search index", || {
-                let found = get("/v1/records?channel=web&state=closed&limit=1")?;
+                let found = staff.get("/v1/records?channel=web&state=closed&limit=1")?;
                 ensure!(found["total"] == count, "{} of {count} are indexed", found["total"]);
                 Ok(found)
             })?;
             let year = found["records"][0]["started"].as_str().and_then(|time| time.get(..4));
             let year = year.ok_or_else(|| anyhow!("a record has no start time"))?;
             CATCH_UP.retry("the statistics", || {
-                let report =
-                    get(&format!("/v1/statistics?from={year}-01-01&to={year}-12-31&metrics=handled"))?;
+                let report = staff
+                    .get(&format!("/v1/statistics?from={year}-01-01&to={year}-12-31&metrics=handled"))?;
                 let handled = &report["total"]["metrics"]["handled"];
                 ensure!(*handled == count, "{handled} of {count} are counted");
                 Ok(())

@@ -10,9 +10,10 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::http::{self, Client};
+use holdfast_testkit::api::Api;
+use holdfast_testkit::http;
 use holdfast_testkit::wait::{now, pause};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::folder;
 use super::server::Server;
@@ -96,11 +97,8 @@ impl Store {
         let mut progress = Progress::start();
         let waiting = || progress.print(|| format!("the store has {:.0} MB", size(&self.data) / 1e6));
         let server = Server::launch(&self.data, &arguments, &settings, PATIENCE, waiting)?;
-        let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "bench"}).to_string();
-        let response = Client::new(server.staff).send("POST", "/v1/sign-in", (None, Some(&body)))?;
-        let signed_in: Value = serde_json::from_str(&response.body)?;
-        let token = signed_in["token"].as_str().with_context(|| format!("cannot sign in: {signed_in}"))?;
-        Ok(Node { server, token: token.to_owned() })
+        let token = Api::direct(server.staff, "").sign_in("sue", "holdfast-demo", Some("bench"), None)?;
+        Ok(Node { server, token })
     }
 
     fn build_index(&self, report: &mut Report) -> anyhow::Result<()> {

@@ -1,14 +1,13 @@
 //! One conversation, in which a customer asks the bot for one action, and a supervisor decides it.
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, Customer, items, text};
 use holdfast_testkit::cluster::control::Cluster;
 use serde_json::{Value, json};
 
 use super::WAIT;
 use super::shop::{Shop, Step};
 use super::verdict::Evidence;
-use crate::drill::Staff;
-use crate::drill::channels::{items, text};
 use crate::drill::observe::owners::shard;
 use crate::load::center::PASSWORD;
 
@@ -28,36 +27,23 @@ pub enum Kind {
 
 /// Both retry at the next node.
 pub struct Clients {
-    public: Staff,
-    supervisor: Staff,
+    public: Api,
+    supervisor: Api,
 }
 
 impl Clients {
     pub fn sign_in(cluster: &Cluster) -> anyhow::Result<Self> {
-        let nodes = &cluster.plan.nodes;
-        let public = Staff::new(nodes.iter().map(|node| node.public()).collect(), String::new());
-        let staff = Staff::new(nodes.iter().map(|node| node.staff()).collect(), String::new());
-        let signed_in = anonymous(
-            &staff,
-            "/v1/sign-in",
-            &json!({"agent": "sue", "password": PASSWORD, "device": "drill"}),
-        )?;
-        Ok(Self { public, supervisor: staff.with_key(text(&signed_in["token"])) })
+        let staff = Api::staff(&cluster.plan, "");
+        let supervisor = staff.with_key(&staff.sign_in("sue", PASSWORD, Some("drill"), None)?);
+        Ok(Self { public: Api::public(&cluster.plan), supervisor })
     }
-}
-
-fn anonymous(client: &Staff, path: &str, body: &Value) -> anyhow::Result<Value> {
-    let response = client.call("POST", path, &[], Some(&body.to_string()))?;
-    ensure!(response.status < 300, "POST {path}: {} {}", response.status, response.body);
-    Ok(serde_json::from_str(&response.body)?)
 }
 
 pub struct Order {
     pub number: u32,
     kind: Kind,
-    /// `/v1/sessions/ID`.
-    path: String,
-    customer: Staff,
+    session: String,
+    customer: Api,
 }
 
 impl Order {
@@ -69,15 +55,13 @@ impl Order {
         is_wanted: impl Fn(usize) -> bool,
     ) -> anyhow::Result<Self> {
         loop {
-            let created =
-                anonymous(&clients.public, "/v1/sessions", &json!({"service": "shop", "nick": "Cleo"}))?;
-            let session = text(&created["session"]);
-            let (path, customer) =
-                (format!("/v1/sessions/{session}"), clients.public.with_key(text(&created["token"])));
-            if is_wanted(shard(session).context("an invalid session id")?) {
-                return Ok(Self { number: shop.new_order(), kind, path, customer });
+            let Customer { session, token } =
+                clients.public.create(&json!({"service": "shop", "nick": "Cleo"}), None)?;
+            let customer = clients.public.with_key(&token);
+            if is_wanted(shard(&session).context("an invalid session id")?) {
+                return Ok(Self { number: shop.new_order(), kind, session, customer });
             }
-            customer.post(&format!("{path}/close"), &json!({"id": "close"}))?;
+            customer.act(&session, "close", &json!({"id": "close"}))?;
         }
     }
 
@@ -94,9 +78,9 @@ impl Order {
             }
             self.wait_for(clients, "ended")?;
             // The drill's conversations would otherwise fill the queue.
-            self.customer.post(&format!("{}/close", self.path), &json!({"id": "close"})).map(drop)
+            self.customer.act(&self.session, "close", &json!({"id": "close"}))
         };
-        let result = steps().with_context(|| format!("order {} in {}", self.number, self.path));
+        let result = steps().with_context(|| format!("order {} in {}", self.number, self.session));
         shop.note_ended(self.number);
         result
     }
@@ -115,13 +99,13 @@ impl Order {
     pub fn confirm(&self) -> anyhow::Result<()> {
         // `after` shows that the customer has read the question. An owner that has just thawed may not have it.
         let after = WAIT.until("the question", || {
-            let page = self.customer.get(&format!("{}/events?from=0", self.path))?;
+            let page = self.customer.get(&format!("/v1/sessions/{}/events?from=0", self.session))?;
             let has_question = items(&page["events"]).iter().any(|event| event["content"].is_object());
             Ok(has_question.then(|| page["next"].clone()))
         })?;
         let answer = if self.kind == Kind::Unconfirmed { "No" } else { "Yes" };
         let body = json!({"id": "answer", "text": answer, "after": after});
-        self.customer.post(&format!("{}/messages", self.path), &body).map(drop)
+        self.customer.act(&self.session, "messages", &body)
     }
 
     /// Approves or declines, and returns the response.
@@ -130,19 +114,21 @@ impl Order {
         if self.kind != Kind::Unapproved {
             shop.note_agreed(self.number);
         }
-        let path = format!("{}/actions/{proposal}/{decision}", self.path);
+        let path = format!("/v1/sessions/{}/actions/{proposal}/{decision}", self.session);
         clients.supervisor.request(&path, Some(&json!({"id": "decision"})))
     }
 
     fn write(&self, id: &str, message: &str) -> anyhow::Result<()> {
-        self.customer.post(&format!("{}/messages", self.path), &json!({"id": id, "text": message})).map(drop)
+        self.customer.act(&self.session, "messages", &json!({"id": id, "text": message}))
     }
 
     /// Waits for a step of the action, and returns its seq.
     pub fn wait_for(&self, clients: &Clients, step: &str) -> anyhow::Result<u64> {
         let mut from = 0;
         WAIT.until(&format!("the step `{step}`"), || {
-            let page = clients.supervisor.get(&format!("{}/events?from={from}&wait=5", self.path))?;
+            let page = clients
+                .supervisor
+                .get(&format!("/v1/sessions/{}/events?from={from}&wait=5", self.session))?;
             from = page["next"].as_u64().context("a page of events has no `next`")?;
             let found = items(&page["events"])
                 .iter()
@@ -152,8 +138,8 @@ impl Order {
     }
 
     pub fn evidence(&self, clients: &Clients) -> anyhow::Result<Evidence> {
-        let transcript = clients.supervisor.get(&format!("{}/transcript", self.path))?;
-        let events = items(&transcript["events"]).iter().filter(|event| event["type"] == "action");
+        let transcript = clients.supervisor.transcript(&self.session)?;
+        let events = transcript.iter().filter(|event| event["type"] == "action");
         let name = |event: &Value| match event["outcome"].as_str() {
             Some(outcome) => format!("{outcome}:{}", text(&event["why"])),
             None => text(&event["step"]).to_owned(),

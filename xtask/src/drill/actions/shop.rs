@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use holdfast_testkit::api::text;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
-use crate::drill::channels::text;
 use crate::drill::server::JsonServer;
 
 /// Released orders pass their step spread over this time, so that a fault meets each part of it.
@@ -80,13 +81,14 @@ impl Shop {
                 json!({"type": "object", "properties": {"order": {"type": "integer"}}, "required": ["order"]})
             )
         };
+        let mut config = Config::with_agents("drill", password_hash);
+        config.unit("Drill").queue("drill", "limit = 100000").account("sue", "Sue", &["supervisor"], "");
+        config.service("shop", "drill", "flow = 'shop'\nasync = true");
         format!(
-            "[unit.drill]\ntitle = 'Drill'\n[queue.drill]\nunit = 'drill'\nlimit = 100000\n\
-             [service.shop]\nunit = 'drill'\nqueue = 'drill'\nflow = 'shop'\nasync = true\n\
-             [[flow.shop]]\nstep = 'agent'\nqueue = 'drill'\nbot = 'shop'\n\
+            "{}[[flow.shop]]\nstep = 'agent'\nqueue = 'drill'\nbot = 'shop'\n\
              [bot.shop]\n{keys}answer_within = '5m'\nactions = ['refund', 'credit', 'payout']\n\
-             [webhook.shop]\n{keys}[mcp.shop]\nurl = 'http://{}'\n{}{}{}\
-             [agent.sue]\nnick = 'Sue'\nunits = ['drill']\nroles = ['supervisor']\npassword_hash = '{password_hash}'\n",
+             [webhook.shop]\n{keys}[mcp.shop]\nurl = 'http://{}'\n{}{}{}",
+            config.text(),
             self.server.address,
             action("refund", "webhook", "write"),
             action("credit", "webhook", "idempotent"),

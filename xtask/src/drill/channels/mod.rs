@@ -1,7 +1,6 @@
 //! `cargo xtask drill channels`: customers write on every channel while nodes are killed and the providers
 //! misbehave. The journals are then compared with what the phones and a webhook consumer received.
 
-pub(super) mod staff;
 mod traffic;
 pub(super) mod verdict;
 
@@ -11,8 +10,10 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::api::{Api, items, text};
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::{key, ready};
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
@@ -20,7 +21,6 @@ use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::providers::Simulator;
 use crate::report::{Bound, Report};
-use staff::Staff;
 use traffic::{Sent, Traffic};
 use verdict::Evidence;
 
@@ -90,7 +90,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let (guard, _) = testbed::settle(testbed::draw(home.join("cluster"), (binary, store), NODES)?, &file)?;
     let nodes = &guard.0.plan.nodes;
     simulator.connect(nodes.iter().map(|node| node.public()))?;
-    let staff = Staff::new(nodes.iter().map(|node| node.staff()).collect(), key);
+    let staff = Api::staff(&guard.0.plan, &key);
 
     let listed = simulator.json("channels", None)?;
     let channels: Vec<&str> = items(&listed["channels"]).iter().map(|own| text(&own["channel"])).collect();
@@ -119,11 +119,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 /// Writes the configuration, and returns the API key that the drill uses to reply to customers.
 fn write_center(binary: &Path, simulator: &Simulator, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = key::generate(binary)?;
-    let mut center = format!(
-        "[unit.drill]\ntitle = \"Drill\"\n\n[queue.drill]\nunit = \"drill\"\nlimit = 100000\n\n\
-         [service.inbox]\nunit = \"drill\"\nqueue = \"drill\"\nasync = true\n\n\
-         [key.desk]\nroles = [\"supervisor\"]\nunits = [\"drill\"]\nkey_sha256 = \"{hash}\"\n\n"
-    );
+    let mut config = Config::of("drill");
+    config.unit("Drill").queue("drill", "limit = 100000").service("inbox", "drill", "async = true");
+    let mut center = config.key("desk", &["supervisor"], &hash).text();
     center.push_str(&simulator.text("config?service=inbox", None)?);
     center.push_str(&simulator.text("config/consumer", None)?);
     writeln!(center, "events = {}\naudience = \"staff\"", json!(EVENTS))?;
@@ -161,7 +159,7 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
 
 /// Waits until every conversation has stopped and the webhook consumer has been notified. Then collects the
 /// journals, and the messages that the phones and the consumer received.
-fn collect(simulator: &Simulator, staff: &Staff, channels: &[&str], sent: Sent) -> anyhow::Result<Evidence> {
+fn collect(simulator: &Simulator, staff: &Api, channels: &[&str], sent: Sent) -> anyhow::Result<Evidence> {
     let began = now();
     let sessions = staff.sessions("")?;
     let consumer = loop {
@@ -180,7 +178,7 @@ fn collect(simulator: &Simulator, staff: &Staff, channels: &[&str], sent: Sent) 
     eprintln!("--- comparing {} conversations with the phones and the consumer", sessions.len());
     let mut evidence = Evidence { sent, consumer, ..Evidence::default() };
     for session in sessions.into_iter().rev() {
-        let events = items(&staff.get(&format!("/v1/sessions/{session}/transcript"))?["events"]).to_vec();
+        let events = staff.transcript(&session)?;
         evidence.journals.push((session, events));
     }
     for channel in channels {
@@ -200,12 +198,4 @@ pub(super) fn received_words(simulator: &Simulator, phone: &str) -> anyhow::Resu
     let arrived = items(&shown["messages"]).iter().filter(|own| own["from_business"] == true);
     let arrived = arrived.filter(|message| message["status"] != "failed");
     Ok(arrived.flat_map(|message| text(&message["text"]).split_whitespace().map(str::to_owned)).collect())
-}
-
-pub(super) fn items(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
-}
-
-pub(super) fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
 }

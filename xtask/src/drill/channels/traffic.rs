@@ -8,11 +8,10 @@ use std::thread::ScopedJoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, items, text};
 use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
-use super::staff::Staff;
-use super::{items, text};
 use crate::providers::Simulator;
 
 /// A conversation is closed after this many replies, so that messages race with the close.
@@ -34,7 +33,7 @@ pub struct Sent {
 
 pub struct Traffic<'a> {
     simulator: &'a Simulator,
-    staff: &'a Staff,
+    staff: &'a Api,
     pub written: AtomicU32,
     pub replies: AtomicU32,
     last_phone: AtomicU32,
@@ -43,7 +42,7 @@ pub struct Traffic<'a> {
 }
 
 impl<'a> Traffic<'a> {
-    pub fn new(simulator: &'a Simulator, staff: &'a Staff) -> Self {
+    pub fn new(simulator: &'a Simulator, staff: &'a Api) -> Self {
         let (written, replies, last_phone) = Default::default();
         let (stopped, customers_done) = Default::default();
         Self { simulator, staff, written, replies, last_phone, stopped, customers_done }
@@ -152,9 +151,7 @@ impl<'a> Traffic<'a> {
                 last_message = now();
             }
         }
-        let (status, answer) =
-            self.staff.request(&format!("/v1/sessions/{session}/close"), Some(&json!({"id": "end"})))?;
-        ensure!(status < 300, "cannot close {session}: {status} {answer}");
+        self.staff.act(session, "close", &json!({"id": "end"}))?;
         Ok(replies)
     }
 }

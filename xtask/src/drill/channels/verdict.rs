@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_testkit::api::text;
 use serde_json::{Value, json};
 
+use super::EVENTS;
 use super::traffic::Sent;
-use super::{EVENTS, text};
 use crate::report::{Bound, Report};
 
 /// How many violations of one kind are printed.

@@ -10,14 +10,13 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, text};
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::http::Response;
 use holdfast_testkit::wait::{Wait, now};
 use serde_json::{Value, json};
 
-use super::channels::staff::Staff;
-use super::channels::text;
 use super::reports::{expect_none, start, write_center};
 use super::{folder, testbed};
 use crate::cluster::Program;
@@ -55,7 +54,7 @@ struct Drill<'a> {
     cluster: &'a Cluster,
     home: &'a Path,
     key: &'a str,
-    admin: Staff,
+    admin: Api,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
@@ -70,7 +69,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     std::fs::write(&file, std::fs::read_to_string(&file)? + people::CONFIGURATION)?;
     let guard = start(&home, (binary, store), &file)?;
     let cluster = &guard.0;
-    let admin = Staff::new(cluster.plan.nodes.iter().map(|node| node.staff()).collect(), key.clone());
+    let admin = Api::staff(&cluster.plan, &key);
     let drill = Drill { cluster, home: &home, key: &key, admin };
 
     let mut report = Report::new("erasure");
@@ -107,12 +106,7 @@ pub(super) fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String
 impl Drill<'_> {
     /// A POST that is retried with one idempotency key.
     fn change(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
-        let bearer = format!("Bearer {}", self.key);
-        let key = format!("erasure-drill{}", path.replace('/', "-"));
-        let headers = [("authorization", bearer.as_str()), ("idempotency-key", key.as_str())];
-        let answer = self.admin.call("POST", path, &headers, Some(&body.to_string()))?;
-        ensure!(answer.status < 300, "POST {path}: {} {}", answer.status, answer.body);
-        Ok(serde_json::from_str(&answer.body)?)
+        self.admin.post_once(path, body, Some(&format!("erasure-drill{}", path.replace('/', "-"))))
     }
 
     /// Runs the program against the first node, and returns its output.
@@ -127,8 +121,7 @@ impl Drill<'_> {
     }
 
     fn transcript(&self, session: &str) -> anyhow::Result<Response> {
-        let path = format!("/v1/records/{session}/transcript");
-        self.admin.send(&path, ("authorization", &self.admin.bearer()), None)
+        self.admin.call("GET", &format!("/v1/records/{session}/transcript"), (&[], None))
     }
 
     fn totals(&self, [from, to]: &[String; 2]) -> anyhow::Result<[Value; METRICS.len()]> {
@@ -151,7 +144,7 @@ impl Drill<'_> {
         eprintln!("--- wait for the search indexes");
         // Each node has its own index, and the scan may ask any of them.
         for node in &self.cluster.plan.nodes {
-            let admin = Staff::new(vec![node.staff()], self.key.to_owned());
+            let admin = Api::new(vec![node.staff()], self.key);
             wait_until(|| {
                 let items = admin.get(&format!("/v1/contacts/items?q={}", VICTIM[0]))?;
                 Ok((items["total"] != 1).then(|| format!("the search for the contact's item finds {items}")))

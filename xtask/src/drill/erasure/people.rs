@@ -3,14 +3,12 @@
 
 use std::net::SocketAddr;
 
-use anyhow::{Context as _, ensure};
+use anyhow::Context as _;
+use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
 use super::{Drill, wait_until};
-use crate::drill::channels::staff::Staff;
-use crate::drill::channels::{items, text};
-use crate::drill::reports::traffic::{accept, without_token};
-use crate::load::center::PASSWORD;
+use crate::drill::reports::traffic::{self, accept};
 
 /// The canaries of the erased contact: a word in every text, and the digits of a phone number.
 pub const VICTIM: [&str; 2] = ["qzvictim", "309018207"];
@@ -74,7 +72,7 @@ impl People {
         victim.push(lane.create(total + 1, "queued", word, &email)?.0);
         let parked = lane.answer(total + 2, ("parked", word), &email)?.0;
         let seq = lane.agent.get(&format!("/v1/sessions/{parked}"))?["seq"].clone();
-        act(&lane.agent, &parked, "park", &json!({"id": "park", "after": seq, "note": word}))?;
+        lane.agent.act(&parked, "park", &json!({"id": "park", "after": seq, "note": word}))?;
         victim.push(parked);
         victim.push(lane.answer(total + 3, (&lane.name, word), &email)?.0);
 
@@ -98,7 +96,7 @@ fn identifiers(number: u32) -> Value {
 }
 
 /// Merges the two contacts, adds a note, an item and the held conversation, and returns the contact's id.
-fn describe_contact(admin: &Staff, held: &str) -> anyhow::Result<String> {
+fn describe_contact(admin: &Api, held: &str) -> anyhow::Result<String> {
     let [word, digits] = VICTIM;
     let find = |query: String| -> anyhow::Result<String> {
         let found = admin.get(&format!("/v1/contacts?{query}"))?;
@@ -125,25 +123,20 @@ fn date(acknowledgement: &Value) -> anyhow::Result<String> {
     Ok(text(&acknowledgement["at"]).get(..10).context("the response has no time")?.to_owned())
 }
 
-fn act(who: &Staff, session: &str, name: &str, body: &Value) -> anyhow::Result<Value> {
-    who.post(&format!("/v1/sessions/{session}/{name}"), body)
-}
-
 struct Lane {
     number: u32,
     /// The name of its service.
     name: String,
     public: Vec<SocketAddr>,
-    agent: Staff,
+    agent: Api,
 }
 
 impl Lane {
     fn sign_in(drill: &Drill<'_>, number: u32) -> anyhow::Result<Self> {
         let (public, staff): (Vec<_>, Vec<_>) =
             drill.cluster.plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
-        let body = json!({"agent": format!("agent-{number}"), "password": PASSWORD, "device": "drill"});
-        let token = text(&without_token(&staff, "/v1/sign-in", number, &body)?["token"]).to_owned();
-        Ok(Self { number, name: format!("lane-{number}"), public, agent: Staff::new(staff, token) })
+        let token = traffic::sign_in(&Api::new(staff.clone(), ""), &format!("agent-{number}"), number)?;
+        Ok(Self { number, name: format!("lane-{number}"), public, agent: Api::new(staff, &token) })
     }
 
     /// Sets the agent to ready, and returns the server's date.
@@ -176,14 +169,13 @@ impl Lane {
         service: &str,
         word: &str,
         contact: &Value,
-    ) -> anyhow::Result<(String, Staff)> {
+    ) -> anyhow::Result<(String, Api)> {
         let body = json!({
             "service": service, "nick": word, "contact": contact, "text": format!("I am {word}"),
             "data": {"customer.order": word},
         });
-        let created = without_token(&self.public, "/v1/sessions", number, &body)?;
-        let customer = Staff::new(self.public.clone(), text(&created["token"]).to_owned());
-        Ok((text(&created["session"]).to_owned(), customer))
+        let created = traffic::create(&Api::new(self.public.clone(), ""), number, &body)?;
+        Ok((created.session, Api::new(self.public.clone(), &created.token)))
     }
 
     /// A conversation that the agent has answered. Every tenth has a file.
@@ -192,29 +184,22 @@ impl Lane {
         number: u32,
         (service, word): (&str, &str),
         contact: &Value,
-    ) -> anyhow::Result<(String, Staff)> {
+    ) -> anyhow::Result<(String, Api)> {
         let (session, customer) = self.create(number, service, word, contact)?;
         accept(&self.agent, &session)?;
-        act(&self.agent, &session, "messages", &json!({"id": "reply", "text": format!("Hello {word}")}))?;
-        act(&self.agent, &session, "notes", &json!({"id": "note", "text": format!("Spoke to {word}")}))?;
+        self.agent.act(&session, "messages", &json!({"id": "reply", "text": format!("Hello {word}")}))?;
+        self.agent.act(&session, "notes", &json!({"id": "note", "text": format!("Spoke to {word}")}))?;
         if number.is_multiple_of(10) || word == HELD {
             let path = format!("/v1/sessions/{session}/files?id=file&name={word}.txt");
-            let bearer = customer.bearer();
-            let sent = customer.call(
-                "POST",
-                &path,
-                &[("authorization", &bearer)],
-                Some(&format!("File of {word}")),
-            )?;
-            ensure!(sent.status < 300, "cannot upload a file: {} {}", sent.status, sent.body);
+            customer.post_text(&path, &[], &format!("File of {word}"))?;
         }
         Ok((session, customer))
     }
 
     fn complete(&self, number: u32, word: &str, contact: &Value) -> anyhow::Result<String> {
         let (session, customer) = self.answer(number, (&self.name, word), contact)?;
-        act(&customer, &session, "close", &json!({"id": "close"}))?;
-        act(&self.agent, &session, "conclude", &json!({"id": "end", "disposition": "solved", "note": word}))?;
+        customer.act(&session, "close", &json!({"id": "close"}))?;
+        self.agent.act(&session, "conclude", &json!({"id": "end", "disposition": "solved", "note": word}))?;
         Ok(session)
     }
 }

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use holdfast_testkit::api::{items, text};
 use holdfast_testkit::cassandra::cql::Consistency;
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::store::Store;
@@ -10,7 +11,6 @@ use holdfast_testkit::http::get;
 use serde_json::Value;
 
 use super::Drill;
-use crate::drill::channels::{items, text};
 
 /// The tables in which the scan must find the canaries before the erasure.
 const EXPECTED_TABLES: [&str; 4] = ["journal", "records", "record_heads", "contacts"];
@@ -59,14 +59,13 @@ pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<P
         add(format!("the data directory of {name}"), scan_files(&node.data(), canaries)?, is_embedded);
         add(format!("the log of {name}"), scan_files(&node.log(), canaries)?, false);
     }
-    let bearer = drill.admin.bearer();
     for (path, is_expected) in [
         (format!("/v1/contacts?q={}", canaries[0]), true),
         (format!("/v1/contacts/items?q={}", canaries[0]), true),
         ("/v1/records?limit=500".to_owned(), true),
         ("/v1/admin/audit".to_owned(), false),
     ] {
-        let response = drill.admin.send(&path, ("authorization", &bearer), None)?;
+        let response = drill.admin.call("GET", &path, (&[], None))?;
         anyhow::ensure!(response.status == 200, "GET {path}: {} {}", response.status, response.body);
         add(format!("GET {path}"), u64::from(has_any(response.body.as_bytes(), canaries)), is_expected);
     }

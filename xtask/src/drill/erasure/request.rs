@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use anyhow::ensure;
+use holdfast_testkit::api::text;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
 use super::people::People;
 use super::{Drill, PATIENCE, wait_until};
-use crate::drill::channels::text;
 use crate::drill::reports::{expect_none, maintenance_node, restart};
 use crate::report::{Bound, Report};
 
@@ -63,9 +63,7 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
 
 /// Releases the hold, and waits for the request's second certificate.
 pub fn release(drill: &Drill<'_>, hold: &str, erasure: &str) -> anyhow::Result<()> {
-    let path = format!("/v1/admin/holds/{hold}");
-    let bearer = drill.admin.bearer();
-    let released = drill.admin.call("DELETE", &path, &[("authorization", &bearer)], None)?;
+    let released = drill.admin.call("DELETE", &format!("/v1/admin/holds/{hold}"), (&[], None))?;
     ensure!(released.status == 204, "cannot release the hold: {} {}", released.status, released.body);
     wait_until(|| {
         let progress = drill.admin.get(erasure)?;

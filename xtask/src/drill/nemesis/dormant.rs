@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::api::Customer;
 use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
@@ -15,7 +16,7 @@ use super::phases::{ConversationTimeline, Phase};
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
-use crate::drill::silent::people::{Desk, Guest};
+use crate::drill::silent::people::Desk;
 
 /// The number of conversations.
 const DORMANT_CUSTOMERS: usize = 120;
@@ -27,7 +28,7 @@ const DORMANT_AFTER: Duration = Duration::from_millis(32_000);
 /// The range of the pause between two messages, in milliseconds.
 const PAUSE_MS: (u64, u64) = (34_000, 48_000);
 struct DormantCustomer {
-    guest: Guest,
+    guest: Customer,
     /// For each message: the time of the send, the time of the acknowledgement, and the seq.
     messages: Vec<(UnixMicros, UnixMicros, u64)>,
     next: UnixMicros,
@@ -39,7 +40,7 @@ pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<
     let desk = Desk::talker(*nodes.first().context("the cluster has no nodes")?)?;
     let guests = desk.guests(DORMANT_CUSTOMERS as u32)?;
     let now = unix();
-    let customer = |(guest, index): (Guest, u64)| {
+    let customer = |(guest, index): (Customer, u64)| {
         let next = now + index * micros(Duration::from_millis(PAUSE_MS.0)) / DORMANT_CUSTOMERS as u64;
         DormantCustomer { guest, messages: Vec::new(), next, finding: None }
     };
@@ -137,7 +138,7 @@ mod tests {
 
     #[test]
     fn lost_duplicated_and_reordered_messages_are_detected() {
-        let guest = Guest { session: "s".into(), token: "t".into() };
+        let guest = Customer { session: "s".into(), token: "t".into() };
         let mut customer =
             DormantCustomer { guest, messages: vec![(0, 1, 4), (2, 3, 9)], next: 0, finding: None };
         let message = |number: u64, seq: u64| json!({ "type": "message", "id": format!("w{number}"), "text": format!("w{number}"), "seq": seq });

@@ -2,13 +2,13 @@
 //! so that whenever a fault occurs, some conversations are queued, some offered, some being transferred, and
 //! so on (see `phases::Phase`).
 
-use std::fmt::Write as _;
 use std::path::Path;
 
 use holdfast_testkit::cluster::control::Cluster;
+use holdfast_testkit::config::Config;
 use serde_json::json;
 
-use super::visitors;
+use super::visitors::LOBBY;
 use crate::drill::play::{LoadProcess, load};
 use crate::drill::silent;
 use crate::load::center;
@@ -19,24 +19,17 @@ const SCRIPTS: u64 = 60;
 /// The value of `--conversations`. The value is high enough to keep the load running until the nemesis ends.
 const CONVERSATIONS: &str = "60000";
 /// Long timeouts, so that the customer of a dormant conversation is never marked absent or removed.
-const LONG_TIMERS: &str =
-    "[service.talk.timers]\nabsent_after = \"1h\"\nleave_after = \"2h\"\nidle_alert_after = \"2h\"\n";
+const LONG_TIMERS: &str = "absent_after = '1h'\nleave_after = '2h'\nidle_alert_after = '2h'";
 
 /// Writes the configuration for `sessions` concurrent conversations, and for the additional customers that
 /// the modules `dormant` and `visitors` simulate.
 pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     center::write(binary, file, (sessions, AGENTS))?;
-    let mut text = std::fs::read_to_string(file)?;
-    let hash = center::hash(binary)?;
-    write!(
-        text,
-        "\n[queue.talk]\nunit = \"load\"\noffer_timeout = \"30s\"\n\n[service.talk]\nunit = \"load\"\nqueue = \"talk\"\n\
-         anonymous = true\n{LONG_TIMERS}\n[agent.{talker}]\nnick = \"Talker\"\nunits = [\"load\"]\nroles = [\"agent\"]\n\
-         queues = [\"talk\"]\ncapacity = 1000\npassword_hash = \"{hash}\"\n",
-        talker = silent::people::TALKER
-    )?;
-    visitors::center(&mut text)?;
-    Ok(std::fs::write(file, text)?)
+    let mut config = Config::with_agents("load", &center::hash(binary)?);
+    config.queue("talk", "offer_timeout = '30s'").service("talk", "talk", "anonymous = true");
+    config.table("service.talk.timers", LONG_TIMERS).agent(silent::people::TALKER, "Talker", &["talk"], 1000);
+    config.queue(LOBBY, "limit = 100000").service(LOBBY, LOBBY, "anonymous = true");
+    Ok(std::fs::write(file, std::fs::read_to_string(file)? + &config.text())?)
 }
 
 /// Returns the script of a conversation with 4 to 9 messages, sent 0.7 to 1.6 seconds apart.

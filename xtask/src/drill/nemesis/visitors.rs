@@ -2,7 +2,6 @@
 //! being created and closed. Each visit is later compared with what the cluster has stored.
 
 use std::collections::VecDeque;
-use std::fmt::Write as _;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -23,16 +22,7 @@ const STAY_MS: (u64, u64) = (100, 1_500);
 /// The delay between the end of a visit and its check. The delay is long enough for several faults.
 const CHECK_AFTER: Duration = Duration::from_secs(40);
 /// The name of the visitors' service and queue.
-const LOBBY: &str = "lobby";
-
-/// Appends the visitors' service and queue to the configuration.
-pub fn center(text: &mut String) -> std::fmt::Result {
-    write!(
-        text,
-        "\n[queue.{LOBBY}]\nunit = \"load\"\nlimit = 100000\n\n[service.{LOBBY}]\nunit = \"load\"\nqueue = \"{LOBBY}\"\n\
-         anonymous = true\n"
-    )
-}
+pub const LOBBY: &str = "lobby";
 
 /// Starts the client threads.
 pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> ClientThreads {

@@ -9,13 +9,13 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cluster::key;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use self::command::Remote;
-use super::channels::staff::Staff;
-use super::channels::text;
 use super::reports::expect_none;
 use super::{folder, testbed};
 use crate::bench::server::Server;
@@ -65,7 +65,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
     let server = start_source(&binary, &data, args.conversations)?;
     let key = add_key(&binary, &server, &file)?;
-    let expected = backfilled_totals(&Staff::new(vec![server.staff], key.clone()))?;
+    let expected = backfilled_totals(&Api::new(vec![server.staff], &key))?;
     let source = Remote { binary: &binary, ops: server.ops, key: &key, archive: &archive };
     let mut failures = source
         .run("export", "export", &mut report)?
@@ -81,7 +81,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     expect_none(&mut report, "commands with an unexpected result", &failures);
 
     let waited = now();
-    let differences = differences(&Staff::new(vec![first.staff()], key.clone()), &expected)?;
+    let differences = differences(&Api::new(vec![first.staff()], &key), &expected)?;
     report.headline("wait for statistics after the commands", waited.elapsed().as_secs_f64(), "s");
     expect_none(&mut report, "report totals that differ", &differences);
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
@@ -101,25 +101,17 @@ fn start_source(binary: &Path, data: &Path, conversations: u32) -> anyhow::Resul
 
 /// Adds an admin's API key to the source's configuration, and saves that for the target.
 fn add_key(binary: &Path, server: &Server, file: &Path) -> anyhow::Result<String> {
-    let body = json!({"agent": "sue", "password": "holdfast-demo"});
-    let signed_in = Staff::new(vec![server.staff], String::new()).call(
-        "POST",
-        "/v1/sign-in",
-        &[],
-        Some(&body.to_string()),
-    )?;
-    let signed_in: Value = serde_json::from_str(&signed_in.body)?;
+    let token = Api::new(vec![server.staff], "").sign_in("sue", "holdfast-demo", None, None)?;
     let holdfast = |arguments: &[&OsStr]| {
         let mut command = std::process::Command::new(binary);
         command.args(arguments).env("HOLDFAST_OPS_URL", format!("http://{}", server.ops));
-        let output = command.env("HOLDFAST_KEY", text(&signed_in["token"])).output()?;
+        let output = command.env("HOLDFAST_KEY", &token).output()?;
         ensure!(output.status.success(), "{arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
         Ok(String::from_utf8(output.stdout)?)
     };
     let center = holdfast(&["export".as_ref()])?;
     let (key, hash) = key::generate(binary)?;
-    let roles = "roles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]";
-    std::fs::write(file, format!("{center}\n[key.drill]\n{roles}\nkey_sha256 = \"{hash}\"\n"))?;
+    std::fs::write(file, center + &Config::of("demo").key("drill", &["supervisor", "admin"], &hash).text())?;
     holdfast(&["apply".as_ref(), file.as_os_str()])?;
     Ok(key)
 }
@@ -157,12 +149,12 @@ fn last_month(archive: &Path) -> anyhow::Result<PathBuf> {
     months.map(|file| file.path()).max().context("the archive has no conversations")
 }
 
-fn totals(staff: &Staff) -> anyhow::Result<Vec<Value>> {
+fn totals(staff: &Api) -> anyhow::Result<Vec<Value>> {
     let total = |metrics: &&str| Ok(staff.get(&format!("{REPORT}{metrics}"))?["total"]["metrics"].clone());
     METRICS.iter().map(total).collect()
 }
 
-fn backfilled_totals(staff: &Staff) -> anyhow::Result<Vec<Value>> {
+fn backfilled_totals(staff: &Api) -> anyhow::Result<Vec<Value>> {
     eprintln!("--- wait for the statistics of the embedded store");
     let began = now();
     while staff.get("/v1/statistics?from=2025-03-31&to=2025-03-31&metrics=closed")?["backfilling"] != false {
@@ -175,7 +167,7 @@ fn backfilled_totals(staff: &Staff) -> anyhow::Result<Vec<Value>> {
 }
 
 /// The totals that still differ when they have not changed for three minutes.
-fn differences(staff: &Staff, expected: &[Value]) -> anyhow::Result<Vec<String>> {
+fn differences(staff: &Api, expected: &[Value]) -> anyhow::Result<Vec<String>> {
     eprintln!("--- wait for the statistics on Cassandra");
     let mut actual = totals(staff)?;
     let mut changed = now();

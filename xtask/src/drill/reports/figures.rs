@@ -5,6 +5,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, items, text};
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::step;
 use holdfast_testkit::wait::{now, pause};
@@ -12,8 +13,6 @@ use serde_json::Value;
 
 use super::traffic::{METRICS, Tally};
 use super::{SUPERVISOR, expect_none};
-use crate::drill::channels::staff::Staff;
-use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;
 use crate::report::Report;
 
@@ -24,7 +23,7 @@ const SCRIPT: Duration = Duration::from_secs(300);
 
 pub struct Figures<'a> {
     pub plan: &'a Plan,
-    pub staff: &'a Staff,
+    pub staff: &'a Api,
     pub key: &'a str,
     pub tally: &'a Tally,
 }
@@ -49,12 +48,7 @@ impl Figures<'_> {
         let total = &json["total"]["metrics"];
         report.note(METRICS.map(|metric| format!("{metric} {}", total[metric])).join(", "));
 
-        let authorization = format!("Bearer {}", self.key);
-        let csv = self.staff.send(
-            &format!("{}&format=csv", self.path()),
-            ("authorization", &authorization),
-            None,
-        )?;
+        let csv = self.staff.call("GET", &format!("{}&format=csv", self.path()), (&[], None))?;
         ensure!(csv.status == 200, "the CSV report failed: {} {}", csv.status, csv.body);
         expect_none(report, "CSV against the API", &csv_differences(&csv.body, &json)?);
 

@@ -11,13 +11,14 @@ use std::time::Duration;
 use anyhow::Context as _;
 use figures::Figures;
 use holdfast_drill_analysis::history::directory_shard;
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::cluster::{key, ready};
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use traffic::Traffic;
 
-use super::channels::staff::Staff;
 use super::observe::owners::Owners;
 use super::{folder, testbed};
 use crate::cluster::Program;
@@ -77,7 +78,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let traffic = Traffic::new(&cluster.plan, args.conversations, length);
     let tally = traffic.run_during(|| kill_nodes(cluster, &key, &traffic, &mut report))?;
     report.headline("conversations", f64::from(args.conversations), "conversations");
-    let staff = Staff::new(cluster.plan.nodes.iter().map(|node| node.staff()).collect(), key.clone());
+    let staff = Api::staff(&cluster.plan, &key);
     let figures = Figures { plan: &cluster.plan, staff: &staff, key: &key, tally: &tally };
     figures.evaluate(&mut report)?;
     if !args.skip_scripts {
@@ -106,15 +107,10 @@ pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path)
 /// Writes the configuration, and returns an API key with the supervisor and admin roles.
 pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
     let (key, key_hash) = key::generate(binary)?;
-    let password_hash = center::hash(binary)?;
-    let center = format!(
-        "[unit.drill]\ntitle = \"Drill\"\n\n\
-         [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n\
-         [agent.{SUPERVISOR}]\nnick = \"Supervisor\"\nunits = [\"drill\"]\nroles = [\"supervisor\"]\n\
-         password_hash = \"{password_hash}\"\n\n{}",
-        traffic::configuration(&password_hash)
-    );
-    std::fs::write(file, center)?;
+    let mut config = Config::with_agents("drill", &center::hash(binary)?);
+    config.unit("Drill").key("drill", &["supervisor", "admin"], &key_hash);
+    traffic::configure(config.account(SUPERVISOR, "Supervisor", &["supervisor"], ""));
+    std::fs::write(file, config.text())?;
     Ok(key)
 }
 

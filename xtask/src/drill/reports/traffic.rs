@@ -3,19 +3,18 @@
 //! the kills cause.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::SocketAddr;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicU32};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, Customer, items, text};
 use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use crate::drill::channels::staff::Staff;
-use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;
 
 const LANES: u32 = 12;
@@ -40,20 +39,16 @@ pub const METRICS: [&str; 11] = [
     "survey_satisfied",
 ];
 
-/// The configuration of the lanes. The timers are long enough that no conversation times out during a
-/// failover.
-pub fn configuration(password_hash: &str) -> String {
-    let lane = |lane: u32| {
-        format!(
-            "[queue.lane-{lane}]\nunit = \"drill\"\n\n\
-             [service.lane-{lane}]\nunit = \"drill\"\nqueue = \"lane-{lane}\"\n\
-             timers = {{ absent_after = \"10m\", leave_after = \"20m\", idle_alert_after = \"1h\" }}\n\
-             limits = {{ events_per_second = 1000, burst = 1000 }}\n\n\
-             [agent.agent-{lane}]\nnick = \"Agent {lane}\"\nunits = [\"drill\"]\nroles = [\"agent\"]\n\
-             queues = [\"lane-{lane}\"]\ncapacity = 20\npassword_hash = \"{password_hash}\"\n\n"
-        )
-    };
-    (1..=LANES).map(lane).chain(["[queue.unstaffed]\nunit = \"drill\"\n".to_owned()]).collect()
+/// Adds the lanes. The timers are long enough that no conversation times out during a failover.
+pub fn configure(config: &mut Config) {
+    let keys = "timers = { absent_after = '10m', leave_after = '20m', idle_alert_after = '1h' }\n\
+                limits = { events_per_second = 1000, burst = 1000 }";
+    for lane in 1..=LANES {
+        let name = format!("lane-{lane}");
+        config.queue(&name, "").service(&name, &name, keys);
+        config.agent(&format!("agent-{lane}"), &format!("Agent {lane}"), &[&name], 20);
+    }
+    config.queue("unstaffed", "");
 }
 
 /// What the drill has done.
@@ -87,8 +82,8 @@ pub struct Record {
 }
 
 pub struct Traffic {
-    public: Staff,
-    staff: Staff,
+    public: Api,
+    staff: Api,
     /// The number of the first conversation.
     first: u32,
     /// The number of conversations to run, or `None` to run until the fault injection ends.
@@ -108,8 +103,7 @@ impl Traffic {
     /// Traffic that runs until the fault injection ends. Each lane also opens two conversations before the
     /// faults, and continues them afterwards.
     pub fn continuous(plan: &Plan, first: u32, spacing: Duration) -> Self {
-        let (public, staff) = plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
-        let [public, staff] = [public, staff].map(|nodes| Staff::new(nodes, String::new()));
+        let (public, staff) = (Api::public(plan), Api::staff(plan, ""));
         let (ended, is_stopped) = Default::default();
         Self { public, staff, first, total: None, spacing, next: first.into(), ended, is_stopped }
     }
@@ -170,17 +164,15 @@ struct Lane<'a> {
     number: u32,
     /// The name of its service and queue.
     name: String,
-    agent: Staff,
+    agent: Api,
     tally: Tally,
     left_open: Option<[Chat; 2]>,
 }
 
 impl<'a> Lane<'a> {
     fn sign_in(traffic: &'a Traffic, lane: u32) -> anyhow::Result<Self> {
-        let body = json!({"agent": format!("agent-{lane}"), "password": PASSWORD, "device": "drill"});
-        let signed_in = post_numbered(&traffic.staff, "/v1/sign-in", lane, &body)?;
+        let agent = traffic.staff.with_key(&sign_in(&traffic.staff, &format!("agent-{lane}"), lane)?);
         let name = format!("lane-{lane}");
-        let agent = traffic.staff.with_key(text(&signed_in["token"]));
         let mut lane = Self { traffic, number: lane, name, agent, tally: Tally::default(), left_open: None };
         lane.set_state("ready")?;
         if traffic.total.is_none() {
@@ -215,9 +207,7 @@ impl<'a> Lane<'a> {
             self.resume(chats).with_context(|| format!("in a conversation that {} left open", self.name))?;
         }
         self.set_state("not_ready")?;
-        // Accept 401 too: if the sign-out was retried, the first attempt may have revoked the token.
-        let (status, body) = self.agent.request("/v1/sign-out", Some(&json!({})))?;
-        ensure!(matches!(status, 204 | 401), "cannot sign out: {status} {body}");
+        self.agent.sign_out()?;
         Ok(self.tally)
     }
 
@@ -260,11 +250,10 @@ impl<'a> Lane<'a> {
         let question = format!("Where is {SEARCH_TERM} {number}?");
         let body =
             json!({"service": self.name, "nick": "Customer", "contact": {"email": email}, "text": question});
-        let created = post_numbered(&self.traffic.public, "/v1/sessions", number, &body)?;
+        let Customer { session, token } = create(&self.traffic.public, number, &body)?;
         self.count(&["started", "offered", "customer_messages", "closed"]);
-        let session = text(&created["session"]).to_owned();
         let record = Record { session, lane: self.number, email, is_answered: false };
-        Ok(Chat { number, record, customer: self.traffic.public.with_key(text(&created["token"])) })
+        Ok(Chat { number, record, customer: self.traffic.public.with_key(&token) })
     }
 
     fn answer(&mut self, chat: &mut Chat) -> anyhow::Result<()> {
@@ -323,12 +312,12 @@ impl<'a> Lane<'a> {
 struct Chat {
     number: u32,
     record: Record,
-    customer: Staff,
+    customer: Api,
 }
 
 impl Chat {
-    fn act(&self, who: &Staff, name: &str, body: &Value) -> anyhow::Result<()> {
-        who.post(&format!("/v1/sessions/{}/{name}", self.record.session), body).map(drop)
+    fn act(&self, who: &Api, name: &str, body: &Value) -> anyhow::Result<()> {
+        who.act(&self.record.session, name, body)
     }
 }
 
@@ -337,7 +326,7 @@ fn email(number: u32) -> String {
 }
 
 /// Accepts the session's offer, or a later one if it has expired.
-pub fn accept(agent: &Staff, session: &str) -> anyhow::Result<()> {
+pub fn accept(agent: &Api, session: &str) -> anyhow::Result<()> {
     let began = now();
     let mut seq = Value::from(0);
     loop {
@@ -347,25 +336,22 @@ pub fn accept(agent: &Staff, session: &str) -> anyhow::Result<()> {
         let Some(offer) = items(&status["offers"]).iter().find(|offer| offer["session"] == session) else {
             continue;
         };
-        let reservation = text(&offer["reservation"]);
-        let body = json!({"id": reservation, "session": session});
-        let (status, body) = agent.request(&format!("/v1/offers/{reservation}/accept"), Some(&body))?;
-        if status < 300 {
+        if agent.accept(session, text(&offer["reservation"]))? {
             return Ok(());
         }
-        ensure!(body["code"] == "offer_over", "cannot accept {session}: {status} {body}");
     }
 }
 
-/// A POST with an idempotency key that is derived from `number`.
-pub fn without_token(nodes: &[SocketAddr], path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
-    post_numbered(&Staff::new(nodes.to_vec(), String::new()), path, number, body)
+/// Signs an agent in, with an idempotency key that is derived from `number`. Returns the token.
+pub fn sign_in(staff: &Api, agent: &str, number: u32) -> anyhow::Result<String> {
+    staff.sign_in(agent, PASSWORD, Some("drill"), Some(&idempotency_key(number)))
 }
 
-/// Like [`without_token`], but sends the request through `client`.
-pub fn post_numbered(client: &Staff, path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
-    let key = format!("reports-drill-{number:016}");
-    let answer = client.send(path, ("idempotency-key", &key), Some(body))?;
-    ensure!(answer.status < 300, "POST {path}: {} {}", answer.status, answer.body);
-    Ok(serde_json::from_str(&answer.body)?)
+/// Starts a conversation, with an idempotency key that is derived from `number`.
+pub fn create(public: &Api, number: u32, body: &Value) -> anyhow::Result<Customer> {
+    public.create(body, Some(&idempotency_key(number)))
+}
+
+fn idempotency_key(number: u32) -> String {
+    format!("reports-drill-{number:016}")
 }

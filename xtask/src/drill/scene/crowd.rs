@@ -30,7 +30,7 @@ const DESK_LIMIT: (&str, Bound) = ("ms", Bound::Most(10_000.0));
 
 /// The tables to add to `center.toml`. The desks serve an empty queue.
 pub fn configuration(binary: &Path, count: usize) -> anyhow::Result<String> {
-    let agents = desks::configuration(count, "load", |_| "desks".to_owned())?;
+    let agents = desks::configuration(count, "load", |_| "desks".to_owned());
     Ok(format!("\n{}\n[queue.desks]\nunit = \"load\"\n\n{agents}", people::tables(binary, CLOSE_MS)?))
 }
 

@@ -2,10 +2,10 @@
 //! Only the canary may be quarantined.
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, Customer, items};
 use holdfast_testkit::cassandra::cql::Consistency;
 use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::http::Client;
 use serde_json::{Value, json};
 
 use super::clock::unix;
@@ -18,25 +18,17 @@ use crate::report::Bound;
 const TAKEOVERS: u32 = 3;
 
 /// The conversation whose journal is corrupted.
-struct Canary {
-    session: String,
-    token: String,
-}
+struct Canary(Customer);
 
 impl Scene {
     /// Corrupts a new canary's journal, and repeatedly kills the canary's owner.
     pub(super) fn poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let slot = self.cluster().plan.nodes.first().copied().context("the cluster has no nodes")?;
         let canary = Canary::create(slot)?;
-        let response = canary.send(slot, "before")?;
-        ensure!(
-            response.0 == 200 || response.0 == 201,
-            "the canary cannot send: {} {}",
-            response.0,
-            response.1
-        );
+        let (status, body) = canary.send(slot, "before")?;
+        ensure!(matches!(status, 200 | 201), "the canary cannot send: {status} {body}");
         let row = canary.poison(self)?;
-        let shard = shard(&canary.session).context("the canary's session id is invalid")?;
+        let shard = shard(&canary.0.session).context("the canary's session id is invalid")?;
         for _ in 0..TAKEOVERS {
             let asked = self.cluster().plan.nodes.first().context("the cluster has no nodes")?.ops();
             let owner =
@@ -69,41 +61,26 @@ impl Scene {
 
 impl Canary {
     fn create(slot: NodeSlot) -> anyhow::Result<Self> {
-        let body = json!({ "service": "default", "nick": "Canary" }).to_string();
-        let response = Client::new(slot.public()).send("POST", "/v1/sessions", (None, Some(&body)))?;
-        let created: Value = serde_json::from_str(&response.body).unwrap_or_default();
-        let text = |name: &str| created[name].as_str().map(str::to_owned).context("no session was created");
-        Ok(Self { session: text("session")?, token: text("token")? })
-    }
-
-    fn request(
-        &self,
-        slot: NodeSlot,
-        method: &str,
-        rest: &str,
-        body: Option<&str>,
-    ) -> anyhow::Result<(u16, Value)> {
-        let path = format!("/v1/sessions/{}/{rest}", self.session);
-        let response = Client::new(slot.public()).send(method, &path, (Some(&self.token), body))?;
-        Ok((response.status, serde_json::from_str(&response.body).unwrap_or_default()))
+        let body = json!({ "service": "default", "nick": "Canary" });
+        Api::direct(slot.public(), "").create(&body, None).map(Self)
     }
 
     fn send(&self, slot: NodeSlot, id: &str) -> anyhow::Result<(u16, Value)> {
-        let message = json!({ "id": id, "text": "One moment." }).to_string();
-        self.request(slot, "POST", "messages", Some(&message))
+        let path = format!("/v1/sessions/{}/messages", self.0.session);
+        let message = json!({ "id": id, "text": "One moment." });
+        Api::direct(slot.public(), &self.0.token).request(&path, Some(&message))
     }
 
     fn events(&self, slot: NodeSlot) -> anyhow::Result<usize> {
-        let (status, page) = self.request(slot, "GET", "events?from=0&limit=100", None)?;
-        ensure!(status == 200, "the canary cannot be read: {status} {page}");
-        Ok(page["events"].as_array().map_or(0, Vec::len))
+        let path = format!("/v1/sessions/{}/events?from=0&limit=100", self.0.session);
+        Ok(items(&Api::direct(slot.public(), &self.0.token).get(&path)?["events"]).len())
     }
 
     /// Appends a well-formed row with an undecodable event, and returns the row's length. The row has the
     /// next seq in the same epoch, so the next owner treats the row as part of the journal.
     fn poison(&self, scene: &Scene) -> anyhow::Result<usize> {
         // The partition key of the first 1,024 events: `s`, the session id, and segment 0.
-        let partition = format!("0x73{}00000000", self.session.replace('-', ""));
+        let partition = format!("0x73{}00000000", self.0.session.replace('-', ""));
         let mut store = scene.cluster().plan.store.connect()?;
         let table = scene.cluster().plan.store.table("journal");
         let read = format!("SELECT position FROM {table} WHERE segment = {partition}");

@@ -1,13 +1,13 @@
 //! The customers and agents of the `silent` scenario. Each conversation gets at most one message, and then
 //! goes idle.
 
-use std::fmt::Write as _;
 use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, Customer, field};
 use holdfast_testkit::cluster::plan::NodeSlot;
-use holdfast_testkit::http::Client;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
@@ -36,45 +36,31 @@ const OFFER_WAIT: Duration = Duration::from_secs(30);
 /// Writes a configuration with two queues. The first queue's agent accepts offers, and the second queue's
 /// agents ignore offers.
 pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
-    let text = format!("[unit.load]\ntitle = \"Load\"\n\n{}", tables(binary, CLOSE_MS)?);
+    let text = Config::of("load").unit("Load").text() + &tables(binary, CLOSE_MS)?;
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }
 
 /// Returns the TOML tables of the configuration, except for the table that defines the unit.
 pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
-    let hash = hash(binary)?;
-    let mut text = format!(
-        "[queue.talk]\nunit = \"load\"\noffer_timeout = \"30s\"\n\n[queue.line]\nunit = \"load\"\n\
-         offer_timeout = \"{OFFER_MS}ms\"\n\n[service.talk]\nunit = \"load\"\nqueue = \"talk\"\nanonymous = true\n\
-         [service.talk.timers]\nidle_alert_after = \"{ALERT_MS}ms\"\nidle_close_after = \"{close_ms}ms\"\nwrap_up_max = \"1s\"\n\n\
-         [service.line]\nunit = \"load\"\nqueue = \"line\"\nanonymous = true\n",
-    );
+    let mut config = Config::with_agents("load", &hash(binary)?);
+    config.queue("talk", "offer_timeout = '30s'").queue("line", &format!("offer_timeout = '{OFFER_MS}ms'"));
+    config.service("talk", "talk", "anonymous = true").service("line", "line", "anonymous = true");
+    let timers =
+        format!("idle_alert_after = '{ALERT_MS}ms'\nidle_close_after = '{close_ms}ms'\nwrap_up_max = '1s'");
+    config.table("service.talk.timers", &timers);
     let ignoring = (1..=IGNORING_AGENTS).map(|number| (format!("deaf-{number}"), "line", 100));
     for (name, queue, capacity) in std::iter::once((TALKER.to_owned(), "talk", 1_000)).chain(ignoring) {
-        write!(
-            text,
-            "\n[agent.{name}]\nnick = \"{name}\"\nunits = [\"load\"]\nroles = [\"agent\", \"supervisor\"]\n\
-             queues = [\"{queue}\"]\ncapacity = {capacity}\npassword_hash = \"{hash}\"\n"
-        )?;
+        let keys = format!("queues = ['{queue}']\ncapacity = {capacity}");
+        config.account(&name, &name, &["agent", "supervisor"], &keys);
     }
-    Ok(text)
-}
-
-/// A customer.
-#[derive(Debug, Clone)]
-pub struct Guest {
-    /// The session's id.
-    pub session: String,
-    /// The customer's bearer token.
-    pub token: String,
+    Ok(config.text())
 }
 
 /// Sends the requests of the customers and agents through a surviving node.
 pub struct Desk {
-    public: Client,
-    staff: Client,
+    public: Api,
+    talker: Api,
     slot: NodeSlot,
-    talker: String,
     round: u32,
 }
 
@@ -83,54 +69,27 @@ impl Desk {
     pub fn open(slot: NodeSlot, round: u32) -> anyhow::Result<Self> {
         let desk = Self { round, ..Self::talker(slot)? };
         for number in 1..=IGNORING_AGENTS {
-            desk.ready(&format!("deaf-{number}"))?;
+            Self::ready(&desk.talker.with_key(""), &format!("deaf-{number}"))?;
         }
         Ok(desk)
     }
 
     /// Signs in only the agent who accepts offers.
     pub fn talker(slot: NodeSlot) -> anyhow::Result<Self> {
-        let public = Client::new(slot.public());
-        let staff = Client::new(slot.staff());
-        let mut desk = Self { public, staff, slot, talker: String::new(), round: 0 };
-        desk.talker = desk.ready(TALKER)?;
-        Ok(desk)
+        let talker = Self::ready(&Api::direct(slot.staff(), ""), TALKER)?;
+        Ok(Self { public: Api::direct(slot.public(), ""), talker, slot, round: 0 })
     }
 
-    fn ready(&self, agent: &str) -> anyhow::Result<String> {
-        let who = json!({ "agent": agent, "password": PASSWORD, "device": "drill" });
-        let response = self.request(&self.staff, "POST", "/v1/sign-in", None, Some(who))?;
-        let token = response["token"].as_str().context("no token")?.to_owned();
-        let state = json!({ "state": "ready" });
-        self.request(&self.staff, "POST", "/v1/agents/me/state", Some(&token), Some(state))?;
-        Ok(token)
+    fn ready(staff: &Api, agent: &str) -> anyhow::Result<Api> {
+        let agent = staff.with_key(&staff.sign_in(agent, PASSWORD, Some("drill"), None)?);
+        agent.post("/v1/agents/me/state", &json!({ "state": "ready" }))?;
+        Ok(agent)
     }
 
-    fn request(
-        &self,
-        client: &Client,
-        method: &str,
-        path: &str,
-        token: Option<&str>,
-        body: Option<Value>,
-    ) -> anyhow::Result<Value> {
-        let body = body.map(|body| body.to_string());
-        let response = client.send(method, path, (token, body.as_deref()))?;
-        ensure!(
-            (200..300).contains(&response.status),
-            "{method} {path}: {} {}",
-            response.status,
-            response.body
-        );
-        Ok(serde_json::from_str(&response.body).unwrap_or(Value::Null))
-    }
-
-    fn create(&self, service: &str, count: u32) -> anyhow::Result<Vec<Guest>> {
+    fn create(&self, service: &str, count: u32) -> anyhow::Result<Vec<Customer>> {
         let one = |number| {
             let who = json!({ "service": service, "nick": format!("{service}-{}-{number}", self.round) });
-            let created = self.request(&self.public, "POST", "/v1/sessions", None, Some(who))?;
-            let text = |name: &str| created[name].as_str().map(str::to_owned).context("no session");
-            Ok(Guest { session: text("session")?, token: text("token")? })
+            self.public.create(&who, None)
         };
         (0..count).map(one).collect()
     }
@@ -142,7 +101,7 @@ impl Desk {
 
     /// Creates `count` conversations, makes the agent accept them, and returns their customers. Only a few
     /// customers wait at a time, so that no offer expires.
-    pub fn guests(&self, count: u32) -> anyhow::Result<Vec<Guest>> {
+    pub fn guests(&self, count: u32) -> anyhow::Result<Vec<Customer>> {
         const WAITING: u32 = 8;
         let mut guests = Vec::new();
         let mut began = now();
@@ -158,17 +117,15 @@ impl Desk {
                 "only {} of {count} conversations were offered",
                 taken.len()
             );
-            let me = self.request(&self.staff, "GET", "/v1/agents/me", Some(&self.talker), None)?;
+            let me = self.talker.get("/v1/agents/me")?;
             for offer in me["offers"].as_array().context("no offers")? {
-                let text = |name: &str| offer[name].as_str().context("an offer lacks a field");
-                let session = text("session")?;
-                let reservation = text("reservation")?;
-                if !taken.insert(session.to_owned()) {
+                let session = field(offer, "session")?;
+                let reservation = field(offer, "reservation")?;
+                if !taken.insert(session.clone()) {
                     continue;
                 }
                 let accept = json!({ "session": session, "id": "accept" });
-                let path = format!("/v1/offers/{reservation}/accept");
-                self.request(&self.staff, "POST", &path, Some(&self.talker), Some(accept))?;
+                self.talker.post(&format!("/v1/offers/{reservation}/accept"), &accept)?;
             }
             pause(Duration::from_millis(20));
         }
@@ -178,9 +135,7 @@ impl Desk {
     /// Sends the last message of each conversation.
     pub fn words(&self, sessions: &[String]) -> anyhow::Result<()> {
         for session in sessions {
-            let message = json!({ "id": LAST_MESSAGE_ID, "text": "One moment." });
-            let path = format!("/v1/sessions/{session}/messages");
-            self.request(&self.staff, "POST", &path, Some(&self.talker), Some(message))?;
+            self.talker.act(session, "messages", &json!({ "id": LAST_MESSAGE_ID, "text": "One moment." }))?;
             pause(STAGGER);
         }
         Ok(())
@@ -200,18 +155,13 @@ impl Desk {
     /// the idle connections.
     pub fn events(&self, session: &str) -> anyhow::Result<Vec<Value>> {
         let path = format!("/v1/sessions/{session}/events?from=0&limit=500");
-        let staff = Client::new(self.slot.staff());
-        let page = self.request(&staff, "GET", &path, Some(&self.talker), None)?;
+        let page = Api::direct(self.slot.staff(), self.talker.key()).get(&path)?;
         Ok(page["events"].as_array().context("no events")?.clone())
     }
 
     /// Closes the waiting conversations, so that the next round starts with an empty queue.
     pub fn close(&self, sessions: &[String]) -> anyhow::Result<()> {
-        let staff = Client::new(self.slot.staff());
-        for session in sessions {
-            let path = format!("/v1/sessions/{session}/close");
-            self.request(&staff, "POST", &path, Some(&self.talker), Some(json!({ "id": "close" })))?;
-        }
-        Ok(())
+        let staff = Api::direct(self.slot.staff(), self.talker.key());
+        sessions.iter().try_for_each(|session| staff.act(session, "close", &json!({ "id": "close" })))
     }
 }

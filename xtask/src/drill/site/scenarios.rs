@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::items;
 use holdfast_testkit::cassandra::Cluster as Servers;
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
@@ -15,7 +16,6 @@ use serde_json::Value;
 use super::Args;
 use super::files::Upload;
 use super::network::{Network, SITES, others};
-use crate::drill::channels::items;
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::Span;
 use crate::drill::play::LoadProcess;

@@ -3,16 +3,16 @@
 use std::fmt::Write as _;
 
 use anyhow::{anyhow, ensure};
+use holdfast_testkit::api::{Api, items};
 use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::process::State;
 use serde_json::{Value, json};
 
 use super::schedule::Schedule;
-use super::{BULK, STEP, Soak, holdfast, lock, post_once, rules};
-use crate::drill::Staff;
-use crate::drill::channels::{items, text};
+use super::{BULK, STEP, Soak, holdfast, idempotency_key, lock, rules};
 use crate::load::center as load;
 
 /// The retention period of new conversations. It is short, so that the second week is a steady state.
@@ -92,19 +92,17 @@ pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<Guard> {
 /// Extends the sample's configuration. Returns the keys of the supervisor and the outsider.
 pub fn configure(
     cluster: &Cluster,
-    staff: &Staff,
+    staff: &Api,
     schedule: &Schedule,
     tables: &str,
 ) -> anyhow::Result<[String; 2]> {
     let binary = &cluster.plan.binary;
     let file = cluster.plan.folder.with_file_name("center.toml");
-    let admin =
-        post_once(staff, "/v1/sign-in", "admin", &json!({"agent": "sue", "password": "holdfast-demo"}))?;
-    let token = text(&admin["token"]);
+    let token = &staff.sign_in("sue", "holdfast-demo", None, Some(&idempotency_key("admin")))?;
     load::write(binary, &file, LOAD)?;
     let sample = holdfast(cluster, token, &["export"])?;
     let mut center = [&sample, &std::fs::read_to_string(&file)?, TABLES, rules::TABLES, tables].join("\n");
-    center += &routing(schedule.desks, &load::hash(binary)?)?;
+    center += &routing(schedule.desks, &load::hash(binary)?);
     let mut add_key = |name: &str, roles: &[&str], units: &[&str]| {
         let (key, hash) = key::generate(binary)?;
         let roles = json!(roles);
@@ -143,41 +141,33 @@ pub fn configure(
 }
 
 /// The queues, services and agents. Every fifth desk, from the second on, takes transfers only.
-fn routing(desks: u32, password_hash: &str) -> anyhow::Result<String> {
-    let mut tables = String::new();
+fn routing(desks: u32, password_hash: &str) -> String {
+    let mut config = Config::with_agents("soak", password_hash);
     for queue in ["front", "experts", "unstaffed", "early", "late"] {
-        writeln!(tables, "[queue.{queue}]\nunit = \"soak\"")?;
+        config.queue(queue, "");
     }
+    // The scripted clients keep no connection open.
+    let timers = "timers = { absent_after = '10m', leave_after = '20m' }";
     for (name, queue, keys) in SERVICES {
-        writeln!(tables, "[service.{name}]\nunit = \"soak\"\nqueue = \"{queue}\"\n{keys}")?;
-        // The scripted clients keep no connection open.
-        tables += "timers = { absent_after = \"10m\", leave_after = \"20m\" }\n";
+        config.service(name, queue, &format!("{timers}\n{keys}"));
     }
     for (shift, desk) in (1..=desks).flat_map(|desk| [("early", desk), ("late", desk)]) {
-        let queues = if desk % 5 == 2 { json!(["experts"]) } else { json!(["front", shift]) };
-        writeln!(
-            tables,
-            "[agent.{shift}-{desk}]\nnick = \"Agent\"\nunits = [\"soak\"]\nroles = [\"agent\"]\n\
-             queues = {queues}\ncapacity = 40\npassword_hash = \"{password_hash}\""
-        )?;
+        let queues = if desk % 5 == 2 { vec!["experts"] } else { vec!["front", shift] };
+        config.agent(&format!("{shift}-{desk}"), "Agent", &queues, 40);
     }
-    Ok(tables)
+    config.text()
 }
 
-fn edit(admin: &Staff, edits: &[Value]) -> anyhow::Result<()> {
+fn edit(admin: &Api, edits: &[Value]) -> anyhow::Result<()> {
     let version = admin.get("/v1/admin/config")?["version"].to_string();
-    let bearer = admin.bearer();
     let key = format!("soak-configuration-{version:0>8}");
-    let headers = [("authorization", &*bearer), ("if-match", &version), ("idempotency-key", &key)];
-    let body = json!({"edits": edits}).to_string();
-    let response = admin.call("POST", "/v1/admin/config/changes", &headers, Some(&body))?;
-    ensure!(response.status < 300, "cannot change the configuration: {} {}", response.status, response.body);
-    Ok(())
+    let headers = [("if-match", version.as_str()), ("idempotency-key", key.as_str())];
+    admin.post_text("/v1/admin/config/changes", &headers, &json!({"edits": edits}).to_string()).map(drop)
 }
 
 fn wait_for_key(cluster: &Cluster, key: &str) -> anyhow::Result<()> {
     for node in &cluster.plan.nodes {
-        let client = Staff::new(vec![node.staff()], key.to_owned());
+        let client = Api::new(vec![node.staff()], key);
         STEP.retry("the new configuration", || client.get("/v1/choices"))?;
     }
     Ok(())

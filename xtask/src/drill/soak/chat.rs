@@ -2,11 +2,11 @@
 //! the transcript and the customer's device are compared with what was sent.
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
-use super::{STEP, Soak, lock, post_once, rules};
-use crate::drill::Staff;
-use crate::drill::channels::{items, received_words, text};
+use super::{STEP, Soak, idempotency_key, lock, rules};
+use crate::drill::channels::received_words;
 
 /// The canary in staff notes, Bcc addresses and the results of actions, which no customer may receive.
 pub const INTERNAL: &str = "qzinternal";
@@ -61,7 +61,7 @@ impl Chat {
         let mut chat = Self::new(soak, canary, |_| Customer::Web(String::new()));
         let body =
             json!({"service": service, "nick": "Kim", "contact": contact, "text": chat.next_text("ask")});
-        chat.adopt(&post_once(&soak.public, "/v1/sessions", &chat.id(), &body)?);
+        chat.adopt(&soak.public.post_once("/v1/sessions", &body, Some(&idempotency_key(&chat.id())))?);
         lock(&soak.ledger).count("customer_messages");
         Ok(chat)
     }
@@ -83,11 +83,11 @@ impl Chat {
 
     fn post_form(&self, soak: &Soak, path: &str, form: &str) -> anyhow::Result<Value> {
         let path = format!("/genesys/2/chat/web{path}");
-        let key = format!("soak-{:->27}", self.id());
+        let key = idempotency_key(&self.id());
         let headers = [("content-type", "application/x-www-form-urlencoded"), ("idempotency-key", &key)];
         STEP.until("a GMS response", || {
             let body: Value =
-                serde_json::from_str(&soak.public.call("POST", &path, &headers, Some(form))?.body)?;
+                serde_json::from_str(&soak.public.call("POST", &path, (&headers, Some(form)))?.body)?;
             // 1 asks the client to retry.
             ensure!(body["statusCode"] == 0 || body["statusCode"] == 1, "POST {path}: {body}");
             Ok((body["statusCode"] == 0).then_some(body))
@@ -110,12 +110,12 @@ impl Chat {
         format!("{word} {}", self.canary)
     }
 
-    pub fn act(&self, client: &Staff, act: &str, mut body: Value) -> anyhow::Result<()> {
+    pub fn act(&self, client: &Api, act: &str, mut body: Value) -> anyhow::Result<()> {
         body["id"] = format!("{act}-{}", self.id()).into();
-        client.post(&self.path(act), &body).map(drop)
+        client.act(&self.session, act, &body)
     }
 
-    pub fn web_client(&self, soak: &Soak) -> anyhow::Result<Staff> {
+    pub fn web_client(&self, soak: &Soak) -> anyhow::Result<Api> {
         let Customer::Web(token) = &self.customer else {
             anyhow::bail!("{} is not a web chat", self.session)
         };
@@ -154,7 +154,7 @@ impl Chat {
     }
 
     /// Sends the agent's next message.
-    pub fn reply(&mut self, soak: &Soak, agent: &Staff) -> anyhow::Result<()> {
+    pub fn reply(&mut self, soak: &Soak, agent: &Api) -> anyhow::Result<()> {
         let message = self.next_text("out");
         lock(&soak.ledger).count("agent_messages");
         self.act(agent, "messages", json!({"text": message}))

@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::wait::Wait;
 
 use super::chat::{Chat, ERASED, INTERNAL, canary};
 use super::scripts::Sequel;
 use super::{BULK, STEP, Soak, concurrently, lock};
-use crate::drill::Staff;
 use crate::drill::erasure::places::{scan_files, unpurged_segments};
 
 /// A new owner announces a quiet conversation within five minutes (rule H1 in `docs/protocol.md`).
@@ -22,7 +22,7 @@ pub fn none(found: &[String]) -> anyhow::Result<()> {
 }
 
 /// Waits until the reports and every search index cover the whole history.
-pub fn wait_for_history(cluster: &Cluster, supervisor: &Staff) -> anyhow::Result<()> {
+pub fn wait_for_history(cluster: &Cluster, supervisor: &Api) -> anyhow::Result<()> {
     BULK.until("the backfill of the reports", || {
         let report = supervisor.get("/v1/statistics?from=2025-01-01&to=2025-01-01&metrics=started")?;
         Ok((report["backfilling"] == false).then_some(()))
@@ -109,7 +109,7 @@ fn totals(soak: &Soak) -> anyhow::Result<()> {
 pub fn search(soak: &Soak, canary: &str) -> anyhow::Result<()> {
     let expected = lock(&soak.ledger).canaries.get(canary).copied().unwrap_or(0);
     soak.cluster.0.plan.nodes.iter().try_for_each(|node| {
-        let supervisor = Staff::new(vec![node.staff()], soak.key().to_owned());
+        let supervisor = Api::new(vec![node.staff()], soak.key());
         STEP.every(500).retry("the search index", || {
             let found = &supervisor.get(&format!("/v1/records?q={canary}&limit=1"))?["total"];
             ensure!(*found == expected, "{} finds {canary} {found} times, not {expected}", node.name());
@@ -127,7 +127,7 @@ fn access(soak: &Soak, chats: &[Chat]) -> anyhow::Result<()> {
     }
     let sample = chats.iter().step_by(7);
     paths.extend(sample.clone().map(Chat::transcript_path));
-    let reveals = |client: &Staff, path: &str| {
+    let reveals = |client: &Api, path: &str| {
         let (status, body) = client.request(path, None)?;
         let body = body.to_string();
         let has_id = status == 200 && chats.iter().any(|chat| body.contains(&chat.session));
@@ -156,7 +156,7 @@ fn credentials(soak: &Soak) -> anyhow::Result<()> {
     let current = lock(&soak.ledger).rotated_key.clone().map(|key| (key, 200));
     for (position, (key, expected)) in revoked.chain(current).enumerate() {
         for node in &soak.cluster.0.plan.nodes {
-            let (status, _) = Staff::new(vec![node.staff()], key.clone()).request("/v1/choices", None)?;
+            let (status, _) = Api::new(vec![node.staff()], &key).request("/v1/choices", None)?;
             ensure!(
                 status == expected,
                 "credential {position} gets {status} at {}, not {expected}",

@@ -6,13 +6,13 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::text;
 use holdfast_testkit::wait::{now, pause};
 
 use super::chat::Chat;
 use super::desks::Desks;
 use super::scripts::{BOUNCE, Kind, MIX, Scripts, Sequel, TO_ERASE};
 use super::{STEP, Soak, center, checks, clock, costs, faults, lock, measures, plot, privacy};
-use crate::drill::channels::text;
 use crate::drill::play::{self, LoadProcess};
 use crate::report::Report;
 

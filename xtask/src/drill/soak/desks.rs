@@ -7,13 +7,12 @@ use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, ensure};
+use anyhow::Context as _;
+use holdfast_testkit::api::{Api, items, text};
 use holdfast_testkit::wait::now;
 use serde_json::{Value, json};
 
-use super::{STEP, Soak, clock, lock, post_once};
-use crate::drill::Staff;
-use crate::drill::channels::{items, text};
+use super::{STEP, Soak, clock, idempotency_key, lock};
 use crate::load::center::PASSWORD;
 
 const LISTS: [&str; 4] = ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine", "/v1/inbox/counts"];
@@ -27,7 +26,7 @@ struct Assignment {
 }
 
 pub struct Desks {
-    pub agents: Vec<Staff>,
+    pub agents: Vec<Api>,
     assignments: Mutex<Vec<Assignment>>,
     is_over: AtomicBool,
 }
@@ -50,11 +49,7 @@ impl Desks {
             desks.is_over.store(true, Relaxed);
             result
         })?;
-        for agent in &desks.agents {
-            // Accept 401 too: if the sign-out was retried, the first attempt may have revoked the token.
-            let (status, body) = agent.request("/v1/sign-out", Some(&json!({})))?;
-            ensure!(matches!(status, 204 | 401), "cannot sign out: {status} {body}");
-        }
+        desks.agents.iter().try_for_each(Api::sign_out)?;
         lock(&soak.ledger).revoked.extend(tokens.into_iter().next());
         let unexpected: Vec<_> = lock(&desks.assignments).drain(..).map(|left| left.session).collect();
         soak.check("no unexpected offers", super::checks::none(&unexpected));
@@ -88,10 +83,7 @@ impl Desks {
 
     fn accept(&self, desk: usize, session: &str, reservation: &str) -> anyhow::Result<()> {
         let agent = &self.agents[desk];
-        let body = json!({"id": reservation, "session": session});
-        let (status, body) = agent.request(&format!("/v1/offers/{reservation}/accept"), Some(&body))?;
-        if body["code"] != "offer_over" {
-            ensure!(status < 300, "cannot accept {session}: {status} {body}");
+        if agent.accept(session, reservation)? {
             let events = agent.get(&format!("/v1/sessions/{session}/events?from=0"))?.to_string();
             lock(&self.assignments).push(Assignment { session: session.to_owned(), events, desk });
         }
@@ -100,7 +92,7 @@ impl Desks {
 
     /// Waits until an agent has accepted a conversation whose id is `session` or whose events contain `word`.
     /// Returns the conversation's id and the agent.
-    pub fn assigned(&self, session: &str, word: &str) -> anyhow::Result<(String, &Staff)> {
+    pub fn assigned(&self, session: &str, word: &str) -> anyhow::Result<(String, &Api)> {
         STEP.every(20).retry("an agent", || {
             let mut all = lock(&self.assignments);
             let found = all.iter().position(|one| one.session == session || one.events.contains(word));
@@ -112,7 +104,6 @@ impl Desks {
 
 fn sign_in(soak: &Soak, desk: u32) -> anyhow::Result<String> {
     let agent = format!("{}-{desk}", clock::shift(soak.clock.day()));
-    let body = json!({"agent": agent, "password": PASSWORD, "device": "desk"});
-    let name = lock(&soak.ledger).next_number().to_string();
-    Ok(text(&post_once(&soak.supervisor.with_key(""), "/v1/sign-in", &name, &body)?["token"]).to_owned())
+    let key = idempotency_key(&lock(&soak.ledger).next_number().to_string());
+    soak.supervisor.with_key("").sign_in(&agent, PASSWORD, Some("desk"), Some(&key))
 }

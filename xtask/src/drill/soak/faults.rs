@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::text;
 use holdfast_testkit::cluster::ready;
 use serde_json::{Value, json};
 
@@ -11,8 +12,7 @@ use super::clock::{self, real_time};
 use super::measures::{self, total};
 use super::schedule::GRACE_DAYS;
 use super::servers::FAILING;
-use super::{SCRAPE_SECONDS, STEP, Soak, center, checks, lock, post_once, privacy};
-use crate::drill::channels::text;
+use super::{SCRAPE_SECONDS, STEP, Soak, center, checks, idempotency_key, lock, privacy};
 use crate::report::{Bound, Report};
 
 /// How many seconds Prometheus may need to notice a fault. This allows for a scrape and for evaluating a
@@ -158,7 +158,8 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
     soak.holdfast(&["store", "record", "backup"])?;
     privacy::erase(soak)?;
     center::change(soak)?;
-    let lost = post_once(&soak.public, "/v1/sessions", &name, &json!({"service": "web", "nick": "Kim"}))?;
+    let lost =
+        soak.public.create(&json!({"service": "web", "nick": "Kim"}), Some(&idempotency_key(&name)))?;
     as_fault(soak, || {
         eprintln!("--- lose all nodes and the keyspace, and restore");
         cluster.kill_all()?;
@@ -172,7 +173,7 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
         soak.holdfast(&["statistics", "rebuild", "--from", &date, "--to", &date])?;
         checks::wait_for_history(cluster, &soak.outsider)
     })?;
-    let (status, _) = soak.supervisor.request(&format!("/v1/sessions/{}", text(&lost["session"])), None)?;
+    let (status, _) = soak.supervisor.request(&format!("/v1/sessions/{}", lost.session), None)?;
     ensure!(status == 404, "a chat from after the backup gets {status}, not 404");
     soak.check("erasure after a restore", privacy::verify_erased(soak));
     checks::after_shift(soak);

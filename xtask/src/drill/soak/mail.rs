@@ -9,11 +9,11 @@ use std::sync::Mutex;
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::Context as _;
+use holdfast_testkit::api::text;
 use holdfast_testkit::step;
 use serde_json::Value;
 
 use super::{clock, lock};
-use crate::drill::channels::text;
 
 pub struct Mail {
     /// The channels' tables for `center.toml`.

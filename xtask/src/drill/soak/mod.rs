@@ -31,14 +31,14 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cassandra::is_root;
 use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, now};
-use serde_json::Value;
 
 use super::scene::side::bot::Bot;
-use super::{Staff, folder, testbed};
+use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::dashboards::live::prometheus::{PROMETHEUS, Prometheus};
 use crate::machine;
@@ -109,11 +109,11 @@ struct Soak {
     prometheus: Prometheus,
     /// A client with the admin role, and the supervisor role for the unit that has the scripted
     /// conversations.
-    supervisor: Staff,
+    supervisor: Api,
     /// A supervisor of the preloaded history only.
-    outsider: Staff,
+    outsider: Api,
     /// The public listeners, without a token.
-    public: Staff,
+    public: Api,
     ledger: Mutex<Ledger>,
     measures: Mutex<Measures>,
 }
@@ -172,17 +172,15 @@ impl Soak {
         plan.variables.push(("HOLDFAST_DECISION_LOG__URL", decisions.display().to_string()));
         plan.variables.push(("HOLDFAST_ENCRYPTION__KEY_FILE", encryption.key_file.display().to_string()));
         plan.variables.push(("SSL_CERT_FILE", mail.certificate().display().to_string()));
-        let (public, staff): (Vec<_>, Vec<_>) =
-            plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
+        let (public, staff) = (Api::public(&plan), Api::staff(&plan, ""));
         let targets: Vec<_> = plan.nodes.iter().map(|node| (node.name(), node.ops())).collect();
-        simulator.connect(public.iter().copied())?;
+        simulator.connect(plan.nodes.iter().map(|node| node.public()))?;
         let mut cluster = center::preload(plan, &schedule)?;
 
         let whatsapp = simulator.text("config?service=inbox&channel=whatsapp", None)?;
         let messaging = format!("[messaging]\npublic_url = \"http://{}\"\n", simulator.address);
         let tables =
             [messaging, whatsapp, mail.table.clone(), bot.configuration(), shop.configuration()].join("\n");
-        let staff = Staff::new(staff, String::new());
         let [key, outsider] = center::configure(&cluster.0, &staff, &schedule, &tables)?;
         let supervisor = staff.with_key(&key);
         let outsider = staff.with_key(&outsider);
@@ -190,7 +188,6 @@ impl Soak {
         checks::wait_for_history(&cluster.0, &outsider)?;
         Ok(Self {
             prometheus: Prometheus::start(&home, &targets, SCRAPE_SECONDS)?,
-            public: Staff::new(public, String::new()),
             ledger: Mutex::default(),
             measures: Mutex::default(),
             _bot: bot,
@@ -205,6 +202,7 @@ impl Soak {
             shop,
             supervisor,
             outsider,
+            public,
         })
     }
 
@@ -245,16 +243,9 @@ fn output(command: &mut Command) -> anyhow::Result<String> {
     Ok(stdout.into_owned())
 }
 
-/// Sends a POST whose retries share one idempotency key. The key is derived from `name`, which must be
-/// unique.
-fn post_once(client: &Staff, path: &str, name: &str, body: &Value) -> anyhow::Result<Value> {
-    let bearer = client.bearer();
-    let key = format!("soak-{name:->27}");
-    let mut headers = vec![("idempotency-key", key.as_str())];
-    headers.extend(client.has_key().then_some(("authorization", bearer.as_str())));
-    let response = client.call("POST", path, &headers, Some(&body.to_string()))?;
-    ensure!(response.status < 300, "POST {path}: {} {}", response.status, response.body);
-    Ok(serde_json::from_str(&response.body)?)
+/// The idempotency key for the retries of one request. `name` must be unique.
+fn idempotency_key(name: &str) -> String {
+    format!("soak-{name:->27}")
 }
 
 /// Does the work for every item, on several threads.

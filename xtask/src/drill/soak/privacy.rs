@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use anyhow::ensure;
+use holdfast_testkit::api::text;
 use holdfast_testkit::wait::Wait;
 use serde_json::json;
 
 use super::center::KEEP_DAYS;
 use super::chat::{ERASED, canary};
 use super::checks::{none, search};
-use super::{STEP, Soak, concurrently, lock, post_once};
-use crate::drill::channels::text;
+use super::{STEP, Soak, concurrently, idempotency_key, lock};
 
 /// The first pass reads every month of every service. Polling is slow, because its Paxos reads contend with
 /// the pass.
@@ -27,7 +27,8 @@ pub fn erase(soak: &Soak) -> anyhow::Result<()> {
     let contacts = std::mem::take(&mut lock(&soak.ledger).to_erase);
     for contact in contacts {
         let request = json!({"contact_id": contact, "reference": "soak", "confirmed_count": 2});
-        let request = post_once(&soak.supervisor, "/v1/admin/erasures", &contact, &request)?;
+        let request =
+            soak.supervisor.post_once("/v1/admin/erasures", &request, Some(&idempotency_key(&contact)))?;
         STEP.retry("the erasure", || {
             let progress = soak.supervisor.get(&format!("/v1/admin/erasures/{}", text(&request["id"])))?;
             ensure!(progress["status"] == "complete", "{progress}");

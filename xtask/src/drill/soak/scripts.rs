@@ -1,13 +1,12 @@
 //! What customers and agents do in each kind of conversation.
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
 use super::chat::{Chat, Customer, ERASED, INTERNAL, canary};
 use super::desks::Desks;
-use super::{STEP, Soak, clock, library, lock, post_once, rules, shop, whole_email};
-use crate::drill::Staff;
-use crate::drill::channels::{items, text};
+use super::{STEP, Soak, clock, idempotency_key, library, lock, rules, shop, whole_email};
 use crate::drill::scene::side::bot;
 
 /// The number of distinct web customers, each of whom returns many times.
@@ -94,7 +93,7 @@ impl Scripts<'_> {
         Chat::web(self.soak, service, &self.canary(), &json!({"email": email}))
     }
 
-    fn assigned(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
+    fn assigned(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
         let (session, agent) = self.desks.assigned(&chat.session, &chat.words[0])?;
         chat.session = session;
         self.count("answered");
@@ -102,26 +101,26 @@ impl Scripts<'_> {
     }
 
     /// An agent accepts, writes a note, and replies.
-    fn answer(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
+    fn answer(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
         let agent = self.assigned(chat)?;
         self.note_and_reply(chat, agent)?;
         Ok(agent)
     }
 
-    fn note_and_reply(&self, chat: &mut Chat, agent: &Staff) -> anyhow::Result<()> {
+    fn note_and_reply(&self, chat: &mut Chat, agent: &Api) -> anyhow::Result<()> {
         chat.act(agent, "notes", json!({"text": format!("{INTERNAL} {}", chat.canary)}))?;
         chat.reply(self.soak, agent)?;
         chat.verify_received(self.soak)
     }
 
-    fn close(&self, chat: &Chat, agent: &Staff) -> anyhow::Result<()> {
+    fn close(&self, chat: &Chat, agent: &Api) -> anyhow::Result<()> {
         chat.act(agent, "close", json!({}))?;
         self.count("closed");
         chat.act(agent, "conclude", json!({"disposition": "solved"}))
     }
 
     /// Sends one more question and its reply, then closes the conversation.
-    fn finish(&self, mut chat: Chat, agent: &Staff) -> anyhow::Result<()> {
+    fn finish(&self, mut chat: Chat, agent: &Api) -> anyhow::Result<()> {
         chat.write(self.soak)?;
         chat.reply(self.soak, agent)?;
         chat.verify_received(self.soak)?;
@@ -240,7 +239,7 @@ impl Scripts<'_> {
     }
 
     /// The customer writes, and an agent finds the message in the inbox.
-    fn ask_in_inbox(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
+    fn ask_in_inbox(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
         chat.write(self.soak)?;
         let word = chat.words.last().cloned().unwrap_or_default();
         if chat.session.is_empty() {
@@ -273,7 +272,7 @@ impl Scripts<'_> {
         Ok(())
     }
 
-    fn any_agent(&self, chat: &Chat) -> &Staff {
+    fn any_agent(&self, chat: &Chat) -> &Api {
         &self.desks.agents[chat.number as usize % self.desks.agents.len()]
     }
 
@@ -350,7 +349,7 @@ impl Scripts<'_> {
             Sequel::Reply => {
                 let mut next = Chat::new(self.soak, &self.canary(), |_| chat.customer.clone());
                 let body = json!({"text": next.next_text("out")});
-                post_once(agent, &format!("{entry}/reply"), &next.id(), &body)?;
+                agent.post_once(&format!("{entry}/reply"), &body, Some(&idempotency_key(&next.id())))?;
                 self.count("agent_messages");
                 next.adopt(&chat.web_client(self.soak)?.post(&chat.path("follow-up"), &json!({}))?);
                 self.finish(next, agent)?;
@@ -361,6 +360,6 @@ impl Scripts<'_> {
     }
 }
 
-fn last_seq(chat: &Chat, agent: &Staff) -> anyhow::Result<Value> {
+fn last_seq(chat: &Chat, agent: &Api) -> anyhow::Result<Value> {
     Ok(agent.get(&format!("/v1/sessions/{}", chat.session))?["seq"].take())
 }

@@ -4,12 +4,11 @@
 use std::sync::{Arc, Mutex};
 
 use anyhow::ensure;
+use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
 use super::chat::{Chat, INTERNAL};
 use super::{STEP, Soak, lock};
-use crate::drill::Staff;
-use crate::drill::channels::{items, text};
 use crate::drill::server::JsonServer;
 
 /// The keys of both actions. The deadline outlasts every fault.
@@ -86,7 +85,7 @@ pub fn confirm(soak: &Soak, chat: &Chat) -> anyhow::Result<()> {
 }
 
 /// The agent approves the refund, or declines about every fourth. Its outcome must match what has arrived.
-pub fn decide(soak: &Soak, chat: &Chat, agent: &Staff) -> anyhow::Result<()> {
+pub fn decide(soak: &Soak, chat: &Chat, agent: &Api) -> anyhow::Result<()> {
     let path = chat.path(&format!("actions/{}", step(soak, chat, "refund", "confirmed")?["proposal"]));
     ensure!(soak.shop.take_writes(chat) == 0, "the refund of {} arrived unapproved", chat.session);
     let decision = if chat.number.is_multiple_of(4) { "decline" } else { "approve" };

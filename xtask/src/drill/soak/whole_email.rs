@@ -3,14 +3,14 @@
 use anyhow::{bail, ensure};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use holdfast_testkit::api::Api;
 use serde_json::json;
 
 use super::chat::{Chat, Customer, INTERNAL};
-use super::{STEP, Soak, lock};
-use crate::drill::Staff;
+use super::{STEP, Soak, idempotency_key, lock};
 
 /// Sends the agent's next message, which is also the content of the file, and checks every recipient's copy.
-pub fn reply(soak: &Soak, chat: &mut Chat, agent: &Staff) -> anyhow::Result<()> {
+pub fn reply(soak: &Soak, chat: &mut Chat, agent: &Api) -> anyhow::Result<()> {
     let Customer::Thread(to) = chat.customer.clone() else { bail!("{} is not a thread", chat.session) };
     let [cc, bcc] =
         ["cc", INTERNAL].map(|name| format!("{name}.{}.{}@customer.test", chat.number, chat.canary));
@@ -20,11 +20,9 @@ pub fn reply(soak: &Soak, chat: &mut Chat, agent: &Staff) -> anyhow::Result<()> 
     let part = "--form\r\nContent-Disposition: form-data; name=";
     let form =
         format!("{part}email\r\n\r\n{email}\r\n{part}file; filename=a.txt\r\n\r\n{message}\r\n--form--\r\n");
-    let (bearer, key) = (agent.bearer(), format!("soak-{:->27}", chat.id()));
-    let content_type = ("content-type", "multipart/form-data; boundary=form");
-    let headers = [("authorization", &*bearer), ("idempotency-key", &key), content_type];
-    let response = agent.call("POST", &chat.path("messages"), &headers, Some(&form))?;
-    ensure!(response.status < 300, "cannot send a whole email: {} {}", response.status, response.body);
+    let key = idempotency_key(&chat.id());
+    let headers = [("idempotency-key", key.as_str()), ("content-type", "multipart/form-data; boundary=form")];
+    agent.post_text(&chat.path("messages"), &headers, &form)?;
     chat.verify_received(soak)?;
 
     let parts = [format!("\nCc: {cc}\n"), format!("\n{}\n", BASE64_STANDARD.encode(&message))];

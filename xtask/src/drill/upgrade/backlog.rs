@@ -2,15 +2,13 @@
 //! They have their own unit, so they change no other count.
 
 use anyhow::ensure;
+use holdfast_testkit::api::{Api, Customer, items, text};
 use holdfast_testkit::cluster::plan::Plan;
-use serde_json::{Value, json};
+use holdfast_testkit::config::Config;
+use serde_json::json;
 
 use super::records::eventually;
-use crate::drill::channels::staff::Staff;
-use crate::drill::channels::{items, text};
-use crate::drill::reports::expect_none;
-use crate::drill::reports::traffic::post_numbered;
-use crate::load::center::PASSWORD;
+use crate::drill::reports::{expect_none, traffic};
 use crate::report::Report;
 
 /// The idempotency keys start above those of the other traffic.
@@ -21,44 +19,38 @@ const MESSAGES: [&str; 3] = ["Can you help?", "Any news?", "It is fixed."];
 
 /// The agent is never ready, so nothing is offered.
 pub fn configuration(password_hash: &str) -> String {
-    format!(
-        "[unit.backlog]\ntitle = \"Backlog\"\n\n[queue.backlog]\nunit = \"backlog\"\npull = true\n\n\
-         [workbin.backlog]\nunit = \"backlog\"\ntitle = \"Backlog\"\n\n\
-         [service.backlog]\nunit = \"backlog\"\nqueue = \"backlog\"\nasync = true\n\n\
-         [agent.backlog]\nnick = \"Agent\"\nunits = [\"backlog\"]\nroles = [\"agent\"]\n\
-         queues = [\"backlog\"]\ncapacity = 40\npassword_hash = \"{password_hash}\"\n"
-    )
+    let mut config = Config::with_agents("backlog", password_hash);
+    config.unit("Backlog").queue("backlog", "pull = true").service("backlog", "backlog", "async = true");
+    config.table("workbin.backlog", "unit = 'backlog'\ntitle = 'Backlog'");
+    config.agent("backlog", "Agent", &["backlog"], 40).text()
 }
 
 struct Chat {
     session: String,
-    customer: Staff,
+    customer: Api,
     is_parked: bool,
     /// Whether the customer writes again before the agent takes it.
     returns: bool,
 }
 
 pub struct Backlog {
-    public: Staff,
-    staff: Staff,
+    public: Api,
+    staff: Api,
     chats: Vec<Chat>,
 }
 
 impl Backlog {
     pub fn new(plan: &Plan) -> Self {
-        let (public, staff) = plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
-        let [public, staff] = [public, staff].map(|nodes| Staff::new(nodes, String::new()));
-        Self { public, staff, chats: Vec::new() }
+        Self { public: Api::public(plan), staff: Api::staff(plan, ""), chats: Vec::new() }
     }
 
-    fn post(&self, client: &Staff, path: &str, body: &Value) -> anyhow::Result<Value> {
-        post_numbered(client, path, FIRST + u32::try_from(self.chats.len())?, body)
+    fn next_number(&self) -> anyhow::Result<u32> {
+        Ok(FIRST + u32::try_from(self.chats.len())?)
     }
 
     /// An agent who does not poll is signed out, so each step signs in again.
-    fn sign_in(&self) -> anyhow::Result<Staff> {
-        let body = json!({"agent": "backlog", "password": PASSWORD, "device": "drill"});
-        Ok(self.staff.with_key(text(&self.post(&self.staff, "/v1/sign-in", &body)?["token"])))
+    fn sign_in(&self) -> anyhow::Result<Api> {
+        Ok(self.staff.with_key(&traffic::sign_in(&self.staff, "backlog", self.next_number()?)?))
     }
 
     /// Leaves two more conversations in each place.
@@ -66,17 +58,14 @@ impl Backlog {
         let agent = self.sign_in()?;
         let body = json!({"service": "backlog", "nick": "Kim", "text": MESSAGES[0]});
         for (workbin, returns) in WORKBINS.into_iter().flat_map(|it| [(it, false), (it, true)]) {
-            let created = self.post(&self.public, "/v1/sessions", &body)?;
-            let session = text(&created["session"]).to_owned();
-            let customer = self.public.with_key(text(&created["token"]));
+            let Customer { session, token } = traffic::create(&self.public, self.next_number()?, &body)?;
+            let customer = self.public.with_key(&token);
             let chat = Chat { session, customer, is_parked: workbin.is_some(), returns };
             if chat.is_parked {
                 chat.take(&agent, "take")?;
-                let status = agent.get(&chat.path(""))?;
-                agent.post(
-                    &chat.path("/park"),
-                    &json!({"id": "park", "workbin": workbin, "after": status["seq"]}),
-                )?;
+                let status = agent.get(&format!("/v1/sessions/{}", chat.session))?;
+                let park = json!({"id": "park", "workbin": workbin, "after": status["seq"]});
+                agent.act(&chat.session, "park", &park)?;
             }
             self.chats.push(chat);
         }
@@ -89,7 +78,7 @@ impl Backlog {
         let agent = self.sign_in()?;
         expect_none(report, "backlog in the inbox", &eventually(|| self.unlisted(&agent))?);
         for chat in self.chats.iter_mut().filter(|chat| chat.returns) {
-            chat.customer.post(&chat.path("/messages"), &json!({"id": "back", "text": MESSAGES[1]}))?;
+            chat.customer.act(&chat.session, "messages", &json!({"id": "back", "text": MESSAGES[1]}))?;
             chat.is_parked = false;
         }
         expect_none(report, "backlog after customers return", &eventually(|| self.unlisted(&agent))?);
@@ -100,7 +89,7 @@ impl Backlog {
         Ok(())
     }
 
-    fn unlisted(&self, agent: &Staff) -> anyhow::Result<Vec<String>> {
+    fn unlisted(&self, agent: &Api) -> anyhow::Result<Vec<String>> {
         agent.get("/v1/agents/me/events")?;
         let view = |name: &str| agent.listed(&format!("/v1/inbox?view={name}&limit=50"), "entries");
         // A conversation moves from its queue to the team inbox when its customer is away.
@@ -116,19 +105,15 @@ impl Backlog {
 }
 
 impl Chat {
-    fn path(&self, route: &str) -> String {
-        format!("/v1/sessions/{}{route}", self.session)
-    }
-
-    fn take(&self, agent: &Staff, id: &str) -> anyhow::Result<()> {
+    fn take(&self, agent: &Api, id: &str) -> anyhow::Result<()> {
         agent.get("/v1/agents/me/events")?;
-        agent.post(&self.path("/pull"), &json!({"id": id})).map(drop)
+        agent.act(&self.session, "pull", &json!({"id": id}))
     }
 
-    fn answer(&self, agent: &Staff) -> anyhow::Result<()> {
+    fn answer(&self, agent: &Api) -> anyhow::Result<()> {
         self.take(agent, "resume")?;
-        agent.post(&self.path("/messages"), &json!({"id": "answer", "text": MESSAGES[2]}))?;
-        let page = self.customer.get(&self.path("/events?from=0"))?;
+        agent.act(&self.session, "messages", &json!({"id": "answer", "text": MESSAGES[2]}))?;
+        let page = self.customer.get(&format!("/v1/sessions/{}/events?from=0", self.session))?;
         let texts = items(&page["events"]).iter().map(|event| text(&event["text"]));
         let expected = MESSAGES.into_iter().filter(|it| self.returns || *it != MESSAGES[1]);
         ensure!(texts.filter(|it| MESSAGES.contains(it)).eq(expected), "{} has {page}", self.session);

@@ -10,12 +10,13 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::now;
 
-use super::channels::staff::Staff;
 use super::observe::cpu_pressure::Sampler;
 use super::observe::history::History;
 use super::observe::logs;
@@ -154,14 +155,9 @@ fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<Str
     center::write(binary, file, (sessions, LOAD_AGENTS))?;
     let (key, key_hash) = key::generate(binary)?;
     let hash = center::hash(binary)?;
-    let text = format!(
-        "{}\n[unit.drill]\ntitle = \"Drill\"\n\n\
-         [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n{}\n{}",
-        std::fs::read_to_string(file)?,
-        traffic::configuration(&hash),
-        backlog::configuration(&hash)
-    );
-    std::fs::write(file, text)?;
+    let mut config = Config::with_agents("drill", &hash);
+    traffic::configure(config.unit("Drill").key("drill", &["supervisor", "admin"], &key_hash));
+    std::fs::write(file, std::fs::read_to_string(file)? + &config.text() + &backlog::configuration(&hash))?;
     Ok(key)
 }
 
@@ -297,8 +293,7 @@ fn check_load(
 
 fn check_reports(cluster: &Cluster, key: &str, tally: &Tally, report: &mut Report) -> anyhow::Result<()> {
     let plan = &cluster.plan;
-    let staff = Staff::new(plan.nodes.iter().map(|node| node.staff()).collect(), key.to_owned());
-    Figures { plan, staff: &staff, key, tally }.evaluate(report)
+    Figures { plan, staff: &Api::staff(plan, key), key, tally }.evaluate(report)
 }
 
 fn check_nodes(operator: &Operator, kills: &[Kill], report: &mut Report) -> anyhow::Result<()> {

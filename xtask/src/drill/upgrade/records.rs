@@ -4,13 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, items, text};
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
 use super::operator::Release;
-use crate::drill::channels::staff::Staff;
-use crate::drill::channels::{items, text};
 use crate::drill::reports::expect_none;
 use crate::drill::reports::traffic::{Record, Tally};
 use crate::report::Report;
@@ -24,15 +23,14 @@ const READERS: usize = 12;
 
 pub struct Records {
     /// Each request goes to the next node.
-    staff: Staff,
+    staff: Api,
     /// The first reading of each stopped conversation, and the release that served it.
     transcripts: BTreeMap<String, (Value, Release)>,
 }
 
 impl Records {
     pub fn new(plan: &Plan, key: &str) -> Self {
-        let staff = Staff::new(plan.nodes.iter().map(|node| node.staff()).collect(), key.to_owned());
-        Self { staff, transcripts: BTreeMap::new() }
+        Self { staff: Api::staff(plan, key), transcripts: BTreeMap::new() }
     }
 
     /// The error responses after which a read was retried.
@@ -130,15 +128,8 @@ impl Records {
 
     /// The conversations of a contact, sorted by id.
     fn history(&self, contact: &str) -> anyhow::Result<Vec<String>> {
-        let mut sessions = Vec::new();
-        let mut cursor = String::new();
-        loop {
-            let page = self.staff.get(&format!("/v1/contacts/{contact}/history?limit=100{cursor}"))?;
-            let entries = items(&page["entries"]).iter();
-            sessions.extend(entries.map(|entry| text(&entry["record"]["session"]).to_owned()));
-            let Some(next) = page["cursor"].as_str() else { break };
-            cursor = format!("&cursor={next}");
-        }
+        let entries = self.staff.entries(&format!("/v1/contacts/{contact}/history?limit=100"), "entries")?;
+        let mut sessions = Vec::from_iter(entries.iter().map(|it| text(&it["record"]["session"]).to_owned()));
         sessions.sort();
         Ok(sessions)
     }

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use holdfast_testkit::api::{items, text};
 use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
-use crate::drill::channels::{items, text};
 use crate::drill::server::JsonServer;
 
 /// The message that makes the bot end its step with `solved`.

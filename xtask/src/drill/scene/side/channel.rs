@@ -4,11 +4,12 @@
 use std::sync::atomic::Ordering::Relaxed;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::text;
 use serde_json::{Value, json};
 
 use super::{Chat, Clients, bot};
+use crate::drill::channels::received_words;
 use crate::drill::channels::verdict::{Evidence, check_messages};
-use crate::drill::channels::{received_words, text};
 use crate::drill::erasure::wait_until;
 use crate::providers::Simulator;
 use crate::report::Report;
@@ -80,7 +81,7 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     }
     let mut events = Vec::new();
     wait_until(|| {
-        events = clients.events(chat)?;
+        events = clients.staff.transcript(&chat.session)?;
         Ok(pending_reply(&events).map(|reply| format!("{reply} has no recorded outcome")))
     })?;
     clients.close(chat)?;

@@ -3,10 +3,10 @@
 use std::sync::atomic::Ordering::Relaxed;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{items, text};
 use serde_json::{Value, json};
 
 use super::{Chat, Clients, bot};
-use crate::drill::channels::{items, text};
 use crate::drill::erasure::wait_until;
 
 pub const SERVICE: &str = "flow";
@@ -49,11 +49,11 @@ fn turn(number: u32) -> (String, String) {
 pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     let (customer, mut from, mut turns) = (clients.as_customer(chat), 0, 0);
     let send = |message: &str| {
-        customer.post(&chat.path("messages"), &json!({"id": message.replace(':', "-"), "text": message}))
+        customer.act(&chat.session, "messages", &json!({"id": message.replace(':', "-"), "text": message}))
     };
     let mut receive = |expected: &str| {
         wait_until(|| {
-            let page = customer.get(&chat.path(&format!("events?from={from}&wait=5")))?;
+            let page = customer.get(&format!("/v1/sessions/{}/events?from={from}&wait=5", chat.session))?;
             from = page["next"].as_u64().context("a page of events has no `next`")?;
             let has_arrived = items(&page["events"]).iter().any(|event| event["text"] == expected);
             Ok((!has_arrived).then(|| format!("the customer has not received {expected:?}")))
@@ -71,7 +71,7 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
         send(message)?;
         receive(response)?;
     }
-    verify(&clients.events(chat)?, turns)
+    verify(&clients.staff.transcript(&chat.session)?, turns)
 }
 
 /// Every message is stored once and in order, and each step and the chat ended once.

@@ -15,16 +15,16 @@ use std::sync::atomic::{AtomicBool, AtomicU32};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::api::Api;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::pause;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::round::Fact;
-use crate::drill::channels::staff::Staff;
-use crate::drill::channels::{items, text};
 use crate::drill::observe::owners::{Owners, shard};
-use crate::drill::reports::traffic::without_token;
+use crate::drill::reports::traffic;
 use crate::providers::Simulator;
 use crate::report::Bound;
 use bot::Bot;
@@ -72,10 +72,11 @@ impl Side {
     pub fn start(simulator: &Path, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
         let (key, hash) = key::generate(binary)?;
         let bot = Bot::start()?;
-        let configuration = format!(
-            "\n[unit.side]\ntitle = \"Side traffic\"\n\n[queue.side]\nunit = \"side\"\n\n\
-             [key.side]\nroles = [\"supervisor\"]\nunits = [\"side\"]\nkey_sha256 = \"{hash}\"\n"
-        );
+        let configuration = Config::of("side")
+            .unit("Side traffic")
+            .queue("side", "")
+            .key("side", &["supervisor"], &hash)
+            .text();
         let mut tables = vec![
             (Kind::Flow, bot.configuration() + flow::CONFIGURATION),
             (Kind::Parked, parked::CONFIGURATION.to_owned()),
@@ -131,12 +132,11 @@ impl Side {
         owners: &Owners,
         fault: impl FnOnce() -> anyhow::Result<T>,
     ) -> anyhow::Result<(T, Vec<Fact>)> {
-        let (public, staff): (Vec<_>, _) =
-            plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
+        let public: Vec<_> = plan.nodes.iter().map(|node| node.public()).collect();
         if let Some(simulator) = &self.simulator {
             simulator.connect(public.iter().copied())?;
         }
-        let staff = Staff::new(staff, self.key.clone());
+        let staff = Api::staff(plan, &self.key);
         let clients = &Clients { side: self, public, staff, is_over: AtomicBool::new(false) };
         let open = |kind: &Kind| {
             let opened = clients.open_on_each_node(*kind, owners);
@@ -176,7 +176,7 @@ struct Chat {
 struct Clients<'a> {
     side: &'a Side,
     public: Vec<SocketAddr>,
-    staff: Staff,
+    staff: Api,
     /// Set when the cluster has recovered from the fault.
     is_over: AtomicBool,
 }
@@ -229,29 +229,15 @@ impl Clients<'_> {
 
     fn create(&self, service: &str) -> anyhow::Result<Chat> {
         let body = json!({"service": service, "nick": "Customer"});
-        let created = without_token(&self.public, "/v1/sessions", self.next_number(), &body)?;
-        Ok(Chat {
-            session: text(&created["session"]).to_owned(),
-            customer: text(&created["token"]).to_owned(),
-        })
+        let created = traffic::create(&Api::new(self.public.clone(), ""), self.next_number(), &body)?;
+        Ok(Chat { session: created.session, customer: created.token })
     }
 
-    fn as_customer(&self, chat: &Chat) -> Staff {
-        Staff::new(self.public.clone(), chat.customer.clone())
+    fn as_customer(&self, chat: &Chat) -> Api {
+        Api::new(self.public.clone(), &chat.customer)
     }
 
     fn close(&self, chat: &Chat) -> anyhow::Result<()> {
-        self.staff.post(&chat.path("close"), &json!({"id": "close"})).map(drop)
-    }
-
-    /// All events, as staff see them.
-    fn events(&self, chat: &Chat) -> anyhow::Result<Vec<Value>> {
-        Ok(items(&self.staff.get(&chat.path("transcript"))?["events"]).to_vec())
-    }
-}
-
-impl Chat {
-    fn path(&self, resource: &str) -> String {
-        format!("/v1/sessions/{}/{resource}", self.session)
+        self.staff.act(&chat.session, "close", &json!({"id": "close"}))
     }
 }

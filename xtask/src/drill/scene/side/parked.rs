@@ -1,10 +1,10 @@
 //! A chat that is parked before the fault, and woken by its customer afterwards.
 
 use anyhow::ensure;
+use holdfast_testkit::api::{items, text};
 use serde_json::{Value, json};
 
 use super::{Chat, Clients};
-use crate::drill::channels::{items, text};
 use crate::drill::erasure::wait_until;
 
 pub const CONFIGURATION: &str = r#"
@@ -20,16 +20,16 @@ title = "Side traffic"
 
 pub fn open(clients: &Clients<'_>) -> anyhow::Result<Chat> {
     let chat = clients.create("parked")?;
-    clients.staff.post(&chat.path("park"), &json!({"id": "park", "workbin": "side"}))?;
+    clients.staff.act(&chat.session, "park", &json!({"id": "park", "workbin": "side"}))?;
     Ok(chat)
 }
 
 pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     clients.wait_for_recovery();
     wait_for_entries(clients, chat, 1)?;
-    clients.as_customer(chat).post(&chat.path("messages"), &json!({"id": "wake", "text": "Any news?"}))?;
+    clients.as_customer(chat).act(&chat.session, "messages", &json!({"id": "wake", "text": "Any news?"}))?;
     wait_for_entries(clients, chat, 0)?;
-    verify(&clients.events(chat)?)?;
+    verify(&clients.staff.transcript(&chat.session)?)?;
     clients.close(chat)
 }
 

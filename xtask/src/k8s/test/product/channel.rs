@@ -6,11 +6,12 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use aws_lc_rs::hmac;
+use holdfast_testkit::api::Api;
+use holdfast_testkit::config::Config;
 use holdfast_testkit::http::head;
 use serde_json::{Value, json};
 
 use super::{Args, eventually};
-use crate::drill::Staff;
 
 /// The key of the channel's secret in the chart's `secrets.secretName`.
 pub const SECRET_NAME: &str = "channel";
@@ -23,15 +24,15 @@ const READ_WITHIN: Duration = Duration::from_secs(10);
 
 /// The channel, with a queue that has no agents.
 pub(super) fn configuration(provider: SocketAddr) -> String {
+    let tables =
+        Config::of("load").queue("messages", "").service("messages", "messages", "async = true").text();
     format!(
-        "[queue.messages]\nunit = \"load\"\n\n\
-         [service.messages]\nunit = \"load\"\nqueue = \"messages\"\nasync = true\n\n\
-         [channel.partner]\nkind = \"open\"\nservice = \"messages\"\nurl = \"http://{provider}/\"\n\
+        "{tables}\n[channel.partner]\nkind = \"open\"\nservice = \"messages\"\nurl = \"http://{provider}/\"\n\
          signature = \"genesys-cloud\"\nsecret = \"file:{SECRET_NAME}\"\n"
     )
 }
 
-pub(super) fn round_trip(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+pub(super) fn round_trip(args: &Args, staff: &Api) -> anyhow::Result<String> {
     let listener = TcpListener::bind(args.provider).context("the middleware cannot listen")?;
     listener.set_nonblocking(true)?;
     let message =
@@ -39,20 +40,21 @@ pub(super) fn round_trip(args: &Args, staff: &Staff) -> anyhow::Result<String> {
     let key = hmac::Key::new(hmac::HMAC_SHA256, CHANNEL_SECRET.as_bytes());
     let tag = hmac::sign(&key, message.to_string().as_bytes());
     let signature = format!("sha256={}", hex::encode(tag));
-    let public = Staff::new(vec![args.public], String::new());
-    let answer = public.send("/channels/partner", ("x-hub-signature-256", &signature), Some(&message))?;
+    let headers = [("x-hub-signature-256", signature.as_str())];
+    let public = Api::new(vec![args.public], "");
+    let answer = public.call("POST", "/channels/partner", (&headers, Some(&message.to_string())))?;
     ensure!(answer.status == 200, "the webhook was rejected: {} {}", answer.status, answer.body);
 
     let session =
         eventually(|| staff.sessions("&service=messages")?.pop().context("the message has no conversation"))?;
-    staff.post(&format!("/v1/sessions/{session}/messages"), &json!({"id": "reply", "text": REPLY}))?;
+    staff.act(&session, "messages", &json!({"id": "reply", "text": REPLY}))?;
     eventually(|| {
         let received = receive(&listener.accept().context("no request has arrived")?.0)?;
         let is_reply = received["text"] == REPLY && received["channel"]["to"]["id"] == CUSTOMER;
         ensure!(is_reply, "the last request is not the reply: {received}");
         Ok(())
     })?;
-    staff.post(&format!("/v1/sessions/{session}/close"), &json!({"id": "close"}))?;
+    staff.act(&session, "close", &json!({"id": "close"}))?;
     Ok("a signed webhook started a conversation, and the reply reached the provider".to_owned())
 }
 

@@ -8,11 +8,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::api::{Api, field};
+use holdfast_testkit::config::Config;
 use holdfast_testkit::http::get;
 use holdfast_testkit::wait::Wait;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use crate::drill::Staff;
 pub use channel::{CHANNEL_SECRET, SECRET_NAME};
 
 /// The longest wait for background work.
@@ -46,16 +47,16 @@ pub struct Args {
 
 /// The tables that the checks need, in addition to those of the load runs.
 pub fn configuration(key_hash: &str, provider: SocketAddr) -> String {
-    let key = "[key.product]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"load\"]";
-    format!("\n{key}\nkey_sha256 = \"{key_hash}\"\n\n{}", channel::configuration(provider))
+    Config::of("load").key("product", &["supervisor", "admin"], key_hash).text()
+        + &channel::configuration(provider)
 }
 
-type Check = fn(&Args, &Staff) -> anyhow::Result<String>;
+type Check = fn(&Args, &Api) -> anyhow::Result<String>;
 
 /// Runs every check, and fails if any did.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let key = std::fs::read_to_string(&args.key_file).context("cannot read the API key")?;
-    let staff = Staff::new(vec![args.staff], key.trim().to_owned());
+    let staff = Api::new(vec![args.staff], key.trim());
     let checks: [(&str, Check); 5] = [
         ("search", search),
         ("reports", report),
@@ -78,19 +79,19 @@ fn eventually<T>(attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T
     Wait::within(PATIENCE).every(500).retry("the product check", attempt)
 }
 
-fn load_sessions(staff: &Staff) -> anyhow::Result<Vec<String>> {
+fn load_sessions(staff: &Api) -> anyhow::Result<Vec<String>> {
     staff.sessions(&format!("&{OF_LOAD}"))
 }
 
 /// The number of the load's conversations that a complete index finds.
-fn indexed(staff: &Staff, query: &str) -> anyhow::Result<u64> {
+fn indexed(staff: &Api, query: &str) -> anyhow::Result<u64> {
     let page = staff.get(&format!("/v1/records?{OF_LOAD}&limit=1&{query}"))?;
     ensure!(page["complete_from"].is_null(), "the index is being rebuilt");
     page["total"].as_u64().with_context(|| format!("{query} has no total: {page}"))
 }
 
 /// Checks that every node's index has exactly the conversations of the records list, and returns their number.
-fn all_are_indexed(staff: &Staff) -> anyhow::Result<u64> {
+fn all_are_indexed(staff: &Api) -> anyhow::Result<u64> {
     let listed = load_sessions(staff)?.len() as u64;
     for _ in 0..SEARCHES {
         let found = indexed(staff, "channel=web")?;
@@ -99,7 +100,7 @@ fn all_are_indexed(staff: &Staff) -> anyhow::Result<u64> {
     Ok(listed)
 }
 
-fn search(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+fn search(args: &Args, staff: &Api) -> anyhow::Result<String> {
     eventually(|| {
         let listed = all_are_indexed(staff)?;
         let found = indexed(staff, &format!("q={FIRST_WORD}"))?;
@@ -113,13 +114,13 @@ fn search(args: &Args, staff: &Staff) -> anyhow::Result<String> {
 }
 
 /// The UTC date on which a conversation started.
-fn start_date(staff: &Staff, session: Option<&String>) -> anyhow::Result<String> {
+fn start_date(staff: &Api, session: Option<&String>) -> anyhow::Result<String> {
     let record = staff.get(&format!("/v1/records/{}", session.context("there is no conversation")?))?;
     let date = record["started"].as_str().and_then(|time| time.get(..10));
     date.map(str::to_owned).with_context(|| format!("a record has no start time: {record}"))
 }
 
-fn report(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+fn report(args: &Args, staff: &Api) -> anyhow::Result<String> {
     eventually(|| {
         let sessions = load_sessions(staff)?;
         let from = start_date(staff, sessions.last())?;
@@ -133,7 +134,7 @@ fn report(args: &Args, staff: &Staff) -> anyhow::Result<String> {
     })
 }
 
-fn console(args: &Args, staff: &Staff) -> anyhow::Result<String> {
+fn console(args: &Args, staff: &Api) -> anyhow::Result<String> {
     let page = get(args.staff, "/admin", None)?.body;
     let scripts: Vec<&str> =
         page.split(" src=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
@@ -146,16 +147,11 @@ fn console(args: &Args, staff: &Staff) -> anyhow::Result<String> {
     Ok(format!("the page, its {} scripts and configuration version {version} are served", scripts.len()))
 }
 
-fn erasure(_: &Args, staff: &Staff) -> anyhow::Result<String> {
+fn erasure(_: &Args, staff: &Api) -> anyhow::Result<String> {
     let session = load_sessions(staff)?.pop().context("there is no conversation")?;
-    let bearer = staff.bearer();
-    let key = format!("erase-{session}");
-    let headers = [("authorization", bearer.as_str()), ("idempotency-key", key.as_str())];
-    let body = json!({"session": session, "reference": "k8s-test", "confirmed_count": 1}).to_string();
-    let answer = staff.call("POST", "/v1/admin/erasures", &headers, Some(&body))?;
-    ensure!(answer.status < 300, "the request was rejected: {} {}", answer.status, answer.body);
-    let request: Value = serde_json::from_str(&answer.body)?;
-    let path = format!("/v1/admin/erasures/{}", request["id"].as_str().context("the request has no id")?);
+    let body = json!({"session": session, "reference": "k8s-test", "confirmed_count": 1});
+    let request = staff.post_once("/v1/admin/erasures", &body, Some(&format!("erase-{session}")))?;
+    let path = format!("/v1/admin/erasures/{}", field(&request, "id")?);
     eventually(|| {
         let progress = staff.get(&path)?;
         ensure!(progress["status"] == "complete" && progress["erased"] == 1, "the request is {progress}");
