@@ -16,7 +16,7 @@
 //! | `changes`, `diff` | The differences between versions, by key and by line |
 //! | `edit`, `restore`, `access` | Edits; rollbacks, undoing and overwritten changes; whether the caller loses access |
 //! | `flow` | Converts between the text of a flow and its steps |
-//! | `review`, `staffing` | Validates a proposal; finds the queues that it leaves without agents |
+//! | `review` | Validates a proposal; finds the queues that it leaves without agents |
 
 mod access;
 mod changes;
@@ -31,7 +31,6 @@ mod restore;
 mod review;
 mod schema;
 mod snapshot;
-mod staffing;
 mod values;
 
 pub use access::Caller;

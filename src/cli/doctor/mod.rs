@@ -3,7 +3,6 @@
 
 mod backfill;
 mod backups;
-mod configuration;
 mod encryption;
 mod keyspaces;
 mod machine;
@@ -20,7 +19,10 @@ use clap::Args;
 use holdfast_cassandra::connect;
 use holdfast_cassandra::preflight::gather::RowReader;
 use holdfast_cassandra::preflight::{self, Finding, Severity, worst};
+use holdfast_config::center::version::VersionRow;
+use holdfast_config_store::versions::{KIND, text_partition};
 use holdfast_runtime::SystemRuntime;
+use holdfast_store::rows::Table;
 use serde_json::json;
 
 use super::UsageError;
@@ -124,7 +126,8 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let reader = RowReader { cipher: cipher.as_ref(), ..reader };
     match preflight::check(&session, &SystemRuntime::start(), cluster_config(settings), reader.cipher).await {
         Ok((facts, found)) => {
-            let sized = preflight::checks::thresholds(&facts, configuration::size(reader).await.unwrap_or(0));
+            let sized =
+                preflight::checks::thresholds(&facts, check_configuration_size(reader).await.unwrap_or(0));
             findings
                 .extend(found.into_iter().map(|it| if it.code == sized.code { sized.clone() } else { it }));
             findings.push(placement(settings).check(&session, &facts));
@@ -164,4 +167,19 @@ fn json(findings: &[Finding]) -> String {
         })
     });
     format!("{:#}\n", serde_json::Value::from_iter(each))
+}
+
+/// The bytes of the newest version; `None` if there is none or it cannot be read.
+async fn check_configuration_size(reader: RowReader<'_>) -> Option<usize> {
+    let query = format!(
+        "SELECT version FROM {}.config WHERE kind = ? ORDER BY version DESC LIMIT 1",
+        reader.keyspace
+    );
+    let newest = reader.session.query_unpaged(query, (KIND.to_vec(),)).await.ok()?.into_rows_result().ok()?;
+    let (version,) = newest.first_row::<(Vec<u8>,)>().ok()?;
+    let row = reader.read(Table::Config, (KIND, &version[..]), None).await.ok()??;
+    let Some(VersionRow { text_hash, .. }) = VersionRow::read(&row) else { return Some(row.len()) };
+    let partition = text_partition(&text_hash);
+    let text = reader.read(Table::Config, (&partition[..], &[][..]), None).await.ok()??;
+    Some(text.len())
 }

@@ -6,7 +6,6 @@ mod founding;
 #[cfg(test)]
 mod founding_tests;
 mod levels;
-mod ownership_log;
 pub(super) mod peers;
 mod sites;
 mod threads;
@@ -23,24 +22,24 @@ use std::time::Duration;
 use anyhow::Context as _;
 use holdfast_api::auth::token::customers_key;
 use holdfast_base::limits;
-use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Port, Services};
-use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
+use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, NodeName, Nonce};
+use holdfast_cluster::{Cluster, ProposeError, View};
 use holdfast_config::center;
 use holdfast_integrations::Outbound;
-use holdfast_runtime::Runtime;
+use holdfast_runtime::{Runtime, watch};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::membership::Isolated;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
-use holdfast_shard_api::StaffRouter;
+use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_store::rows::Rows;
 use secrecy::ExposeSecret as _;
 
 use self::admin::RaftAdmin;
 use self::founding::Founding;
-use self::ownership_log::RaftOwnershipLog;
 use self::peers::{ForEdges, LinkedPeers, LinkedRelay, PeerHandler};
 use self::threads::RaftThread;
 use self::transport::{Pipes, RaftTransport};
@@ -51,6 +50,7 @@ use crate::lifecycle::Lifecycle;
 use crate::listeners::MutualTls;
 use crate::ops;
 use crate::settings::Settings;
+use watching::has_quorum;
 
 /// Below this much free space, the Raft log's disk counts as full.
 const DISK_FULL_BYTES: u64 = 16 << 20;
@@ -270,6 +270,50 @@ async fn stop(many: ClusterNode, wires: PeerNetwork, cluster: Cluster, deadline:
     wires.port.stop().await;
     cluster.stop().await;
     wires.pipes.apart().stop();
+}
+
+/// Implements [`OwnershipLog`] with Raft. A proposal that times out is reported as unknown.
+struct RaftOwnershipLog {
+    cluster: Cluster,
+    detector: Arc<Detector>,
+}
+
+impl RaftOwnershipLog {
+    fn new(cluster: Cluster, detector: Arc<Detector>) -> Self {
+        Self { cluster, detector }
+    }
+}
+
+impl OwnershipLog for RaftOwnershipLog {
+    fn view(&self) -> Arc<View> {
+        self.cluster.map()
+    }
+
+    fn changed(&self) -> watch::Receiver<u64> {
+        self.cluster.changed()
+    }
+
+    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+        let cluster = self.cluster.clone();
+        Box::pin(async move {
+            let joins = matches!(command, Command::Join(_));
+            match cluster.propose(command, Duration::from_millis(limits::PROPOSE_WITHIN)).await {
+                Ok(answer) => Ok(answer),
+                // A rejected command leaves the map unchanged. A rejected join is an error, so that the node
+                // retries.
+                Err(ProposeError::Rejected(_)) if !joins => Ok(Answer::Unchanged),
+                Err(error) => Err(ProposalUnknown(error.to_string())),
+            }
+        })
+    }
+
+    fn is_alone(&self) -> bool {
+        !has_quorum(&self.cluster, &self.detector.verdicts().borrow())
+    }
+
+    fn loss_percent(&self) -> u32 {
+        self.detector.loss_percent()
+    }
 }
 
 #[cfg(test)]

@@ -12,8 +12,6 @@
 //! a few nodes. The outage of a whole zone costs one token. Neither history nor an empty bucket delays a
 //! suspicion beyond [`limits::SUSPECT_AT_MOST`].
 
-mod gaps;
-mod losses;
 mod subject;
 #[cfg(test)]
 mod tests;

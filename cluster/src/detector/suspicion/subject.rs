@@ -1,9 +1,8 @@
 //! The heartbeat and link history of one watched incarnation.
 
+use std::collections::VecDeque;
 use std::time::Duration;
 
-use super::gaps::Gaps;
-use super::losses::Losses;
 use super::tokens::Token;
 use super::{Finding, Moment, Reason};
 use crate::detector::limits;
@@ -124,5 +123,78 @@ impl Subject {
     pub(super) fn suspect(&mut self, reason: Reason) -> Finding {
         self.suspected = Some(reason);
         Finding::Evict { peer: self.peer.clone(), reason }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Gaps(VecDeque<Duration>);
+
+impl Gaps {
+    /// Adds a gap, dropping the oldest if the window is full.
+    pub(super) fn note(&mut self, gap: Duration) {
+        if self.0.len() == limits::GAPS_KEPT {
+            self.0.pop_front();
+        }
+        self.0.push_back(gap);
+    }
+
+    /// The 99th percentile of the gaps. With fewer than 100 samples this is the largest gap, and with no
+    /// samples it is zero.
+    pub(super) fn p99(&self) -> Duration {
+        let mut sorted: Vec<Duration> = self.0.iter().copied().collect();
+        sorted.sort_unstable();
+        let above = sorted.len() / 100;
+        sorted.len().checked_sub(1 + above).map_or(Duration::ZERO, |at| sorted[at])
+    }
+}
+
+/// The time of a hundred heartbeats.
+const WINDOW: Duration = limits::BEAT_EVERY.saturating_mul(100);
+/// A gap of this length lacks a heartbeat.
+const LONG_GAP: Duration = Duration::from_millis(90);
+/// Heartbeats this close together were delivered at once.
+const NO_GAP: Duration = Duration::from_millis(10);
+
+/// The recent retransmissions of one peer's heartbeats. TCP delivers a retransmitted heartbeat together with
+/// the next one, whereas a sender that was merely late still pauses before its next one.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Losses {
+    last_gap: Duration,
+    times: VecDeque<Moment>,
+}
+
+impl Losses {
+    pub(super) fn record_gap(&mut self, gap: Duration, now: Moment) {
+        if std::mem::replace(&mut self.last_gap, gap) >= LONG_GAP && gap < NO_GAP {
+            self.times.retain(|at| now < *at + WINDOW);
+            self.times.push_back(now);
+        }
+    }
+
+    pub(super) fn percent(&self, now: Moment) -> u32 {
+        self.times.iter().map(|at| u32::from(now < *at + WINDOW)).sum()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    //! The percentile of small and large samples.
+
+    use super::*;
+
+    #[test]
+    fn the_p99_ignores_one_outlier_per_hundred_samples() {
+        let millis = Duration::from_millis;
+        let mut gaps = Gaps::default();
+        assert_eq!(gaps.p99(), Duration::ZERO);
+        gaps.note(millis(900));
+        gaps.note(millis(50));
+        assert_eq!(gaps.p99(), millis(900));
+        (0..200).for_each(|_| gaps.note(millis(50)));
+        assert_eq!(gaps.p99(), millis(50), "one long gap in two hundred does not count");
+        (0..3).for_each(|_| gaps.note(millis(300)));
+        assert_eq!(gaps.p99(), millis(300));
+        (0..limits::GAPS_KEPT).for_each(|_| gaps.note(millis(40)));
+        assert_eq!(gaps.p99(), millis(40), "old gaps leave the window");
     }
 }

@@ -7,10 +7,9 @@
 //! | `network` | Implements openraft's network interface, and sends snapshots |
 //! | `stream` | Sends entries and heartbeats |
 //! | `caller` | Sends calls |
-//! | `serve`, `inbound` | The receiving side |
+//! | `serve` | The receiving side |
 
 mod caller;
-mod inbound;
 mod network;
 mod serve;
 mod spares;

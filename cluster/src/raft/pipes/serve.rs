@@ -1,21 +1,22 @@
 //! Serves incoming pipes, after checking that their greeting is addressed to this cluster and member.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use futures_util::StreamExt;
-use futures_util::stream::FuturesUnordered;
+use futures_util::stream::{self, FuturesUnordered};
 use openraft::errors::RaftError;
-use openraft::raft::{VoteRequest, VoteResponse};
+use openraft::raft::{StreamAppendError, VoteRequest, VoteResponse};
+use tokio::sync::mpsc;
 use tokio::time::timeout;
 
-use super::inbound;
 use super::wire::{
-    Candidacy, Greeting, LeaderReply, LeaderRequest, Purpose, Request, Response, decode, encode,
+    Candidacy, Greeting, LeaderReply, LeaderRequest, Purpose, Request, Response, SnapshotHead, decode, encode,
 };
 use crate::limits;
 use crate::ownership::{Command, Incarnation, NodeName};
 use crate::raft::core::Core;
-use crate::raft::types::{Raft, Types};
+use crate::raft::types::{Raft, Snapshot, Types};
 use crate::transport::{Broken, Pipe};
 
 /// Serves a pipe until it breaks, or the member stops.
@@ -38,10 +39,10 @@ async fn check_and_dispatch(
         return Err(Broken("the greeting was for a different member or cluster".to_owned()));
     }
     match greeting.purpose {
-        Purpose::Appends => inbound::appends(core.raft(), pipe).await,
+        Purpose::Appends => serve_appends(core.raft(), pipe).await,
         Purpose::Snapshot => {
             let late = |_| Broken("a snapshot transfer timed out".to_owned());
-            timeout(limits::SNAPSHOT_WAIT, inbound::snapshot(core.raft(), pipe)).await.map_err(late)?
+            timeout(limits::SNAPSHOT_WAIT, serve_snapshot(core.raft(), pipe)).await.map_err(late)?
         }
         Purpose::Calls => calls((core, from), pipe, greeting.to.is_some()).await,
     }
@@ -106,4 +107,55 @@ fn is_evicted_and_targets_other(core: &Core, name: &NodeName, of: Incarnation) -
     let newest = map.nodes().get(name).and_then(|node| map.state(node.incarnation));
     let is_own = map.incarnations().get(&of).is_none_or(|info| info.node == *name);
     newest.is_some_and(|state| !state.owns()) && !is_own
+}
+
+fn stopped() -> Broken {
+    Broken("this member has stopped".to_owned())
+}
+
+/// Handles entries and heartbeats until the pipe fails or openraft rejects a request.
+pub async fn serve_appends(raft: &Raft, pipe: &mut dyn Pipe) -> Result<(), Broken> {
+    let (requests, inbox) = mpsc::channel(limits::APPENDS_UNDER_WAY);
+    let input = stream::unfold(inbox, |mut inbox| async { inbox.recv().await.map(|next| (next, inbox)) });
+    let mut replies = Box::pin(raft.stream_append(input));
+    let mut waiting = 0;
+    loop {
+        tokio::select! {
+            frame = pipe.recv(), if waiting < limits::APPENDS_UNDER_WAY => {
+                requests.send(decode(&frame?)?).await.map_err(|_| stopped())?;
+                waiting += 1;
+            }
+            reply = replies.next(), if waiting > 0 => {
+                let reply = reply.and_then(Result::ok).ok_or_else(stopped)?.map_err(StreamAppendError::from);
+                pipe.send(encode(&reply)?).await?;
+                waiting -= 1;
+                if reply.is_err() {
+                    return Ok(());
+                }
+            }
+        }
+    }
+}
+
+/// Receives one snapshot and installs it.
+pub async fn serve_snapshot(raft: &Raft, pipe: &mut dyn Pipe) -> Result<(), Broken> {
+    let head: SnapshotHead = decode(&pipe.recv().await?)?;
+    let bytes = usize::try_from(head.bytes).unwrap_or(usize::MAX);
+    if bytes > limits::SNAPSHOT_BYTES_MAX {
+        return Err(Broken(format!("a snapshot of {bytes} bytes")));
+    }
+    let mut chunks = VecDeque::new();
+    let mut have = 0;
+    while have < bytes {
+        let chunk = pipe.recv().await?;
+        have += chunk.len().max(1);
+        chunks.push_back(chunk);
+    }
+    let snapshot: Vec<u8> = chunks.into_iter().flatten().collect();
+    if snapshot.len() != bytes {
+        return Err(Broken("a snapshot's length differs from the announced length".to_owned()));
+    }
+    let whole = Snapshot { meta: head.meta, snapshot };
+    let response = raft.install_full_snapshot(head.vote, whole).await.map_err(|_| stopped())?;
+    pipe.send(encode(&response)?).await
 }

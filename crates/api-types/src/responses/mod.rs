@@ -2,7 +2,6 @@
 
 pub mod board;
 pub mod channel;
-mod consult;
 pub mod inbox;
 mod reply;
 pub mod routing;

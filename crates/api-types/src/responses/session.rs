@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{Role, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_domain::session::{Head, ParkStage};
+use holdfast_domain::session::event::{ConsultTarget, Party};
+use holdfast_domain::session::{Head, OpenConsult, ParkStage};
 use holdfast_shard_api::{EventPage, Summary};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::consult::ConsultStatus;
 use super::inbox::InboxState;
 use super::reply::ReplyStatus;
 use super::search::Snippet;
-use crate::enums::{OnDueJson, RecordStateJson, SessionState, session_state};
+use crate::enums::{ConsultModeJson, OnDueJson, RecordStateJson, SessionState, session_state};
 use crate::event::{EventJson, PartyJson};
 use crate::frames::Resume;
 use crate::time::Moment;
@@ -334,6 +334,61 @@ impl<'a> RecordHead<'a> {
             merged_into: head.merged_into().map(|target| target.to_string()),
             snippets: None,
             seq: None,
+        }
+    }
+}
+
+/// A consult or conference that has not ended.
+#[derive(Serialize, ToSchema)]
+pub struct ConsultStatus<'a> {
+    /// Its number: the `seq` of the request.
+    consult: u64,
+    mode: ConsultModeJson,
+    state: ConsultState,
+    /// The invited agent; null while a queue is searched.
+    #[schema(required)]
+    agent: Option<&'a str>,
+    /// The invited queue.
+    #[schema(required)]
+    queue: Option<&'a str>,
+    /// Who sent the invitation; null for an API key.
+    #[schema(required)]
+    from: Option<&'a str>,
+    /// The colleague's party, once they have accepted.
+    #[schema(required)]
+    party: Option<u32>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ConsultState {
+    Waiting,
+    Offered,
+    Active,
+}
+
+impl<'a> ConsultStatus<'a> {
+    /// The status of a consult in a session that has these parties.
+    pub fn new(consult: &'a OpenConsult, parties: &[Party]) -> Self {
+        let state = match (&consult.colleague, consult.active()) {
+            (None, _) => ConsultState::Waiting,
+            (Some(_), None) => ConsultState::Offered,
+            (Some(_), Some(_)) => ConsultState::Active,
+        };
+        let party = consult.active().and_then(|colleague| {
+            parties.iter().find(|party| party.agent.as_ref() == Some(&colleague.agent))
+        });
+        Self {
+            consult: consult.seq.0,
+            mode: consult.mode.into(),
+            state,
+            agent: consult.agent().map(|agent| agent.0.as_str()),
+            queue: match &consult.target {
+                ConsultTarget::Agent(_) => None,
+                ConsultTarget::Queue(queue) => Some(queue),
+            },
+            from: consult.from.as_ref().map(|agent| agent.0.as_str()),
+            party: party.map(|party| party.id.0),
         }
     }
 }

@@ -2,7 +2,6 @@
 
 mod api;
 mod envelope;
-mod errors;
 mod inbound;
 mod xml;
 

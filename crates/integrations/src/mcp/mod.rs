@@ -1,11 +1,13 @@
 //! A client of the Model Context Protocol over HTTP, for the revisions 2026-07-28 and 2025-11-25. It retries
 //! nothing, and keeps nothing between calls, so that no write is sent in a session that has expired.
 
-mod headers;
 pub mod response;
 
 use std::time::Duration;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use holdfast_api_types::bot_turn::plain;
 use holdfast_config::center::integrations::McpServer;
 use reqwest::Url;
 use reqwest::header::LOCATION;
@@ -133,7 +135,7 @@ impl<'a> Connection<'a> {
         if self.revision != Some(STATELESS) {
             return Ok(post);
         }
-        headers::add_arguments(post.header("mcp-name", &headers::encode(tool))?, schema, arguments)
+        add_argument_headers(post.header("mcp-name", &encode_header(tool))?, schema, arguments)
     }
 
     fn request(&mut self, method: &str, mut params: Value) -> Result<Post, Failure> {
@@ -197,4 +199,29 @@ impl Outbound {
         };
         self.0.timeout(LIST_TIMEOUT, list).await.unwrap_or(Err(Failure::NoResponse))
     }
+}
+
+const ENCODED: &str = "=?base64?";
+
+/// Text that a header would not preserve is sent in Base64.
+fn encode_header(text: &str) -> String {
+    let is_printable = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    if is_printable && text.trim() == text && !text.starts_with(ENCODED) {
+        text.to_owned()
+    } else {
+        format!("{ENCODED}{}?=", STANDARD.encode(text))
+    }
+}
+
+/// Adds a header for each argument whose schema has `x-mcp-header`.
+fn add_argument_headers(mut post: Post, schema: &Value, value: &Value) -> Result<Post, Failure> {
+    if let Some(name) = schema["x-mcp-header"].as_str()
+        && matches!(value, Value::String(_) | Value::Number(_) | Value::Bool(_))
+    {
+        return post.header(&format!("mcp-param-{name}"), &encode_header(&plain(value)));
+    }
+    for (name, property) in schema["properties"].as_object().into_iter().flatten() {
+        post = add_argument_headers(post, property, &value[name])?;
+    }
+    Ok(post)
 }

@@ -1,7 +1,6 @@
 //! The index on disk. All functions here block.
 
 mod directory;
-mod doc_set;
 mod encrypted;
 mod matching;
 mod replica;

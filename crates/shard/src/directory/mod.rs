@@ -8,7 +8,7 @@
 //! | `writing` | Stamps, and the order in which rows are stored |
 //! | `selection` | Finds or creates the contact for a set of identifiers |
 //! | `links` | Identifies a conversation |
-//! | `late_values`, `corrections` | What a conversation learned after it was linked, and the move that this can cause |
+//! | `corrections` | The move that a value learned after linking can cause |
 //! | `departures` | Moves a conversation to another contact, or withdraws its values |
 //! | `tags` | Tags and edits, with their sources |
 //! | `ranking` | Sends changed tags to the contact's open conversations |
@@ -16,7 +16,6 @@
 //! | `import` | Contacts and links from another store |
 //! | `erasure` | Unlinks erased conversations, and erases contacts |
 //! | `survivors` | Finds another contact for a conversation that an erasure leaves |
-//! | `spreadsheet` | Applies a row of a spreadsheet import |
 //! | `backfill` | Links the records that were created below level 3 |
 //! | `prefixes` | The rows that find contacts by prefix, and their backfill |
 
@@ -27,13 +26,11 @@ mod corrections;
 mod departures;
 mod erasure;
 mod import;
-mod late_values;
 mod links;
 mod locks;
 mod prefixes;
 mod ranking;
 mod selection;
-mod spreadsheet;
 mod survivors;
 mod tags;
 #[cfg(test)]

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_base::types::{Seq, Time, Via};
+use holdfast_base::types::{ConsultMode, Seq, Time, Via};
 use holdfast_domain::agent::AgentDraft;
 use holdfast_domain::agent::event::AgentEvent;
-use holdfast_domain::session::event::{Event, EventKind, OfferEnd, StepState, TargetRemoval};
+use holdfast_domain::session::event::{ConsultEnd, Event, EventKind, OfferEnd, StepState, TargetRemoval};
 use holdfast_domain::session::{Draft, Session};
 use holdfast_domain::stored;
 use holdfast_store::journal::adopt::extend;
@@ -277,7 +277,7 @@ pub(super) fn record_metrics(session: &Session, event: &Event) {
         }
         EventKind::Assigned { via: Via::Offer, .. } => offers.accepted.inc(),
         EventKind::ConsultAccepted(_) | EventKind::ConsultEnded(_) => {
-            super::consult_metrics::record(session, &event.what);
+            count_consult_results(session, &event.what);
         }
         EventKind::DeliveryRecorded(record) => {
             super::effects::delivery::record_delivery_metrics(session, record);
@@ -294,5 +294,37 @@ pub(super) fn record_metrics(session: &Session, event: &Event) {
         EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => offers.expired.inc(),
         EventKind::OfferEnded { .. } => offers.withdrawn.inc(),
         _ => {}
+    }
+}
+
+/// Counts an event that settles an invitation. Call it before the event is applied.
+fn count_consult_results(session: &Session, event: &EventKind) {
+    let (seq, result) = if let EventKind::ConsultAccepted(accepted) = event {
+        (accepted.consult, "accepted")
+    } else if let EventKind::ConsultEnded(ended) = event {
+        (ended.consult, result(ended.why))
+    } else {
+        return;
+    };
+    let Some(consult) = session.find_consult(seq).filter(|consult| consult.active().is_none()) else {
+        return;
+    };
+    let mode = match consult.mode {
+        ConsultMode::Consult => "consult",
+        ConsultMode::Conference => "conference",
+    };
+    holdfast_metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
+}
+
+const fn result(why: ConsultEnd) -> &'static str {
+    match why {
+        ConsultEnd::Declined => "declined",
+        ConsultEnd::TimedOut => "expired",
+        ConsultEnd::Unavailable => "unavailable",
+        ConsultEnd::Cancelled
+        | ConsultEnd::Left
+        | ConsultEnd::Withdrawn
+        | ConsultEnd::Replaced
+        | ConsultEnd::Assigned => "withdrawn",
     }
 }

@@ -17,7 +17,6 @@
 mod append;
 mod archive;
 mod center;
-mod consult_metrics;
 mod dormant;
 mod effects;
 mod journal;

@@ -23,7 +23,6 @@ mod scripts;
 mod servers;
 mod shop;
 mod trends;
-mod whole_email;
 
 use std::path::PathBuf;
 use std::process::Command;

@@ -1,12 +1,14 @@
 //! What customers and agents do in each kind of conversation.
 
 use anyhow::{Context as _, bail, ensure};
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
 use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
 use super::chat::{Chat, Customer, ERASED, INTERNAL, canary};
 use super::desks::Desks;
-use super::{STEP, Soak, clock, idempotency_key, library, lock, rules, shop, whole_email};
+use super::{STEP, Soak, clock, idempotency_key, library, lock, rules, shop};
 use crate::drill::scene::side::bot;
 
 /// The number of distinct web customers, each of whom returns many times.
@@ -223,7 +225,7 @@ impl Scripts<'_> {
         let start = || Chat::new(self.soak, &self.canary(), |_| Customer::Thread(address.clone()));
         let mut snoozed = start();
         let agent = self.ask_in_inbox(&mut snoozed)?;
-        whole_email::reply(self.soak, &mut snoozed, agent)?;
+        reply_with_file_and_copies(self.soak, &mut snoozed, agent)?;
         self.count("inbox_replies");
         let mut overdue = start();
         self.ask_in_inbox(&mut overdue)?;
@@ -362,4 +364,37 @@ impl Scripts<'_> {
 
 fn last_seq(chat: &Chat, agent: &Api) -> anyhow::Result<Value> {
     Ok(agent.get(&format!("/v1/sessions/{}", chat.session))?["seq"].take())
+}
+
+/// Sends the agent's next message, which is also the content of the file, and checks every recipient's copy.
+pub fn reply_with_file_and_copies(soak: &Soak, chat: &mut Chat, agent: &Api) -> anyhow::Result<()> {
+    let Customer::Thread(to) = chat.customer.clone() else { bail!("{} is not a thread", chat.session) };
+    let [cc, bcc] =
+        ["cc", INTERNAL].map(|name| format!("{name}.{}.{}@customer.test", chat.number, chat.canary));
+    let message = chat.next_text("out");
+    lock(&soak.ledger).count("agent_messages");
+    let email = json!({"text": message, "cc": [cc], "bcc": [bcc]});
+    let part = "--form\r\nContent-Disposition: form-data; name=";
+    let form =
+        format!("{part}email\r\n\r\n{email}\r\n{part}file; filename=a.txt\r\n\r\n{message}\r\n--form--\r\n");
+    let key = idempotency_key(&chat.id());
+    let headers = [("idempotency-key", key.as_str()), ("content-type", "multipart/form-data; boundary=form")];
+    agent.post_text(&chat.path("messages"), &headers, &form)?;
+    chat.verify_received(soak)?;
+
+    let parts = [format!("\nCc: {cc}\n"), format!("\n{}\n", BASE64_STANDARD.encode(&message))];
+    STEP.retry("the copies of a whole email", || {
+        let mut counts = Vec::new();
+        for address in [&to, &cc, &bcc] {
+            let mut copies = soak.mail.received(address)?;
+            copies.retain(|copy| copy.contains(&message));
+            for copy in &copies {
+                ensure!(parts.iter().all(|part| copy.contains(part)), "{address} lacks a part: {copy}");
+                ensure!(*address == bcc || !copy.contains(INTERNAL), "{address} sees the Bcc: {copy}");
+            }
+            counts.push(copies.len());
+        }
+        ensure!(counts == [counts[0]; 3], "To, Cc and Bcc have {counts:?} copies of {message}");
+        Ok(())
+    })
 }

@@ -11,7 +11,6 @@ pub(crate) mod form;
 pub mod fuzzed;
 mod operations;
 mod payload;
-mod push;
 mod rest;
 mod upstream;
 

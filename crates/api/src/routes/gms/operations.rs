@@ -6,9 +6,11 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use holdfast_api_types::errors::{Code, Problem};
+use holdfast_api_types::push::{PushKind, PushRegistration};
 use holdfast_base::types::{Audience, MessageId, PartyId};
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::{Center, Repeats, Service, meant};
+use holdfast_domain::session::PUSH_WHILE_PRESENT;
 use holdfast_domain::session::event::{Actor, AfterLeave, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
@@ -23,6 +25,7 @@ use super::{attributes, files, position};
 use crate::http::meter::Sent;
 use crate::policy::ids::{self, Caller};
 use crate::policy::{ApiState, Key};
+use crate::routes::customer::notifications;
 use crate::routes::customer::sessions::{begin as begin_session, no_service};
 
 /// A message counts as a duplicate if the client sent the same text with the same transcript position within
@@ -107,7 +110,7 @@ pub async fn begin(
     let principal = Principal::of(by);
     let receipt = begin_session(state, &principal, session, id, act).await?;
     let chat = Chat::begun(state, session, receipt.party.unwrap_or(PartyId(1)));
-    super::push::register(state, &chat, form).await?;
+    register_push_target(state, &chat, form).await?;
     let answer = chat.read(state, 1).await?;
     Ok((chat, answer))
 }
@@ -186,7 +189,7 @@ pub async fn perform(
             return read(state, chat, form.position()).await;
         }
         Operation::FileLimits => return files::limits(state, chat).await,
-        Operation::UpdateData => super::push::register(state, chat, form).await?,
+        Operation::UpdateData => register_push_target(state, chat, form).await?,
         _ => {}
     }
     let mut act = act(operation, form)?;
@@ -332,4 +335,47 @@ fn content(act: &Act) -> Option<Cow<'_, str>> {
 fn derived_id(place: u64, content: &str, attempt: u8) -> MessageId {
     let whole = ids::hashed("", content).0;
     MessageId(format!("gms-{place}-{}{}", &whole[..4], char::from(b'a' + attempt)))
+}
+
+/// A GMS chat has one device, which a new registration replaces.
+const DEVICE: &str = "gms";
+
+/// Registers the device that the form names, if any. GMS clients cannot be told that push is unavailable, so
+/// an unknown, unconfigured or invalid device is dropped.
+pub async fn register_push_target(state: &ApiState, chat: &Chat, form: &Form) -> Result<(), Problem> {
+    let Some((registration, is_subscription)) = registration(form) else { return Ok(()) };
+    let Ok(mut target) = notifications::push_target(state, chat.party, DEVICE.into(), registration) else {
+        return Ok(());
+    };
+    if is_subscription {
+        target.details.insert(PUSH_WHILE_PRESENT.into(), String::new());
+    }
+    match notifications::ask(state, chat.session, chat.party, Act::AddDeliveryTarget(Box::new(target))).await
+    {
+        // The flow may have closed the chat already.
+        Ok(()) | Err(RequestError::Rejected(_)) => Ok(()),
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// The device, and whether it is a REST client's subscription, which replaces polling.
+fn registration(form: &Form) -> Option<(PushRegistration, bool)> {
+    let get = |name: &str| form.data().filter(|(key, _)| *key == name).last().map(|(_, value)| value);
+    let is_subscription = get("GCTI_Chat_PushSubscribe").is_some_and(|on| on.eq_ignore_ascii_case("true"));
+    let (kind, token) = if is_subscription {
+        (get("GCTI_GMS_PushDeviceType")?, get("GCTI_GMS_PushDeviceId")?)
+    } else {
+        (get("push_notification_type")?, get("push_notification_deviceid")?)
+    };
+    let kind = match kind.to_ascii_lowercase().as_str() {
+        "fcm" | "gcm" | "android" => PushKind::Fcm,
+        "ios" => PushKind::Apns,
+        "customhttp" => PushKind::Custom,
+        _ => return None,
+    };
+    let token = Some(token.to_owned());
+    Some((
+        PushRegistration { kind, endpoint: None, keys: None, expiration_time: None, token },
+        is_subscription,
+    ))
 }

@@ -4,19 +4,22 @@
 mod action;
 mod chat;
 mod consult;
-mod contact;
-mod corrections;
 mod deadlines;
 mod flow;
 mod inbox;
 mod messaging;
 mod park;
-mod pull;
 mod routing;
-mod tags;
 
-use crate::session::event::{AfterLeave, Event, EventKind, SessionInit, messaging_event};
-use crate::session::{Ended, Offer, Phase, Session};
+use holdfast_base::types::Seq;
+
+use crate::session::event::{
+    Actor, AfterLeave, Event, EventKind, Identified, InboxReason, LinkKind, Linked, Notice, SessionInit,
+    TAGS_MAX, TagChange, TagScope, Target, messaging_event,
+};
+use crate::session::state::contact::{ContactState, IDENTIFYING};
+use crate::session::state::corrections::Completion;
+use crate::session::{Ended, Mark, Offer, Phase, Session};
 
 impl Session {
     /// Applies an event to the state.
@@ -126,5 +129,145 @@ impl Session {
     const fn reset_idle(&mut self, event: &Event) {
         self.last_talk = event.at;
         self.idle_closes = None;
+    }
+}
+
+impl Session {
+    fn apply_contact(&mut self, event: &Event) {
+        let is_from_channel = self.channel_party().is_some_and(|party| event.by == Actor::Party(party));
+        let contact = &mut self.contact;
+        if let EventKind::Identified(link) = &event.what {
+            contact.confirm(link);
+        } else if let EventKind::TagsChanged(change) = &event.what
+            && change.of == TagScope::Contact
+        {
+            contact.change_tags(event.seq, change);
+        } else if is_from_channel && matches!(event.what, EventKind::Notice(Notice::Nick(_))) {
+            contact.late_value = Some(event.seq);
+        } else if let EventKind::Data { set, .. } = &event.what
+            && IDENTIFYING.iter().any(|(_, key)| set.contains_key(*key))
+        {
+            if contact.link.as_ref().is_some_and(|link| link.is_linked()) {
+                contact.late_value = Some(event.seq);
+            } else {
+                contact.late_identifier = Some((event.at, event.seq));
+            }
+        }
+    }
+}
+
+impl ContactState {
+    fn confirm(&mut self, link: &Identified) {
+        let settled = self.late_identifier.take_if(|(_, seq)| link.is_linked() || *seq <= link.covers);
+        self.late_value = self.late_value.max(settled.map(|(_, seq)| seq));
+        self.pending_tags.take_if(|tags| tags.seq <= link.covers);
+        self.late_value.take_if(|seq| *seq <= link.covers);
+        self.link = Some(Box::new(link.clone()));
+    }
+
+    fn change_tags(&mut self, seq: Seq, change: &TagChange) {
+        let pending = self.pending_tags.get_or_insert_default();
+        let is_untouched = |tag: &String| !change.add.contains(tag) && !change.remove.contains(tag);
+        pending.seq = seq;
+        pending.add.retain(is_untouched);
+        pending.add.extend_from_slice(&change.add);
+        pending.remove.retain(is_untouched);
+        pending.remove.extend_from_slice(&change.remove);
+    }
+}
+
+impl Session {
+    /// Runs before the inbox compares the wait, because the decision that adds a link also reports it.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events can only interrupt a completion")]
+    fn apply_corrections(&mut self, event: &Event) {
+        match &event.what {
+            EventKind::Completing(plan) => {
+                let completion = Completion { plan: *plan, is_interrupted: false, by: event.by.clone() };
+                self.corrections.get_or_insert_default().completion = Some(completion);
+            }
+            EventKind::CompletionCanceled => {
+                self.corrections.get_or_insert_default().completion = None;
+                // Its list rows were deleted, and a deleted key cannot be used again.
+                if let Some(inbox) = &mut self.inbox.current {
+                    inbox.assigned = Mark { at: event.at, seq: event.seq };
+                }
+            }
+            EventKind::Linked(link) => self.apply_link(event, link),
+            _ => {}
+        }
+        if self.completion().is_some()
+            && self.interrupts_completion(event)
+            && let Some(completion) = &mut self.corrections.get_or_insert_default().completion
+        {
+            completion.is_interrupted = true;
+        }
+    }
+
+    fn apply_link(&mut self, event: &Event, link: &Linked) {
+        match link.kind {
+            LinkKind::MergedInto => self.corrections.get_or_insert_default().merged_into = Some(link.session),
+            LinkKind::MergedFrom if !self.merged_from().contains(&link.session.to_string()) => {
+                self.corrections.get_or_insert_default().merged_from.push(link.session.to_string());
+            }
+            LinkKind::Reopens => self.corrections.get_or_insert_default().is_reopened = true,
+            LinkKind::MergedFrom
+            | LinkKind::ForwardAnswered
+            | LinkKind::ForwardFailed
+            | LinkKind::Redirected => {}
+        }
+        // As after a message, staff must see it before they snooze, complete or merge the conversation.
+        if !matches!(link.kind, LinkKind::MergedInto | LinkKind::Reopens) {
+            self.park.customer_wrote = event.seq;
+        }
+        if let Some(since) = link.waiting_since {
+            self.waits.demand_agent(since.min(event.at));
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events change nothing that needs attention")]
+    fn interrupts_completion(&self, event: &Event) -> bool {
+        match &event.what {
+            EventKind::InboxChanged(changed) => {
+                matches!(
+                    changed.why,
+                    InboxReason::Assigned | InboxReason::Snoozed | InboxReason::Woken | InboxReason::Failed
+                )
+            }
+            EventKind::MessageDeleted(deleted) => deleted.retracted,
+            EventKind::Transferred(_) | EventKind::Linked(_) => true,
+            _ => self.is_customers_content(event) || self.is_persons_reply(event),
+        }
+    }
+}
+
+impl Session {
+    fn apply_pull(&mut self, event: &Event) {
+        if let EventKind::Transferred(Target::Step { returns, .. }) = &event.what {
+            // The agent is concluded by a later event of the same decision.
+            self.pull.return_to = self.assigned().filter(|_| *returns).map(|(agent, _)| agent.clone());
+            self.line.waiting = false;
+            self.reset_idle(event);
+        } else if let EventKind::Assigned { .. } | EventKind::Queued { .. } | EventKind::Transferred(_) =
+            &event.what
+        {
+            self.pull.return_to = None;
+        }
+    }
+}
+
+impl Session {
+    fn apply_tags(&mut self, event: &Event) {
+        if let EventKind::TagsChanged(change) = &event.what
+            && change.of == TagScope::Conversation
+        {
+            self.tags.names.retain(|tag| !change.remove.contains(tag) && !change.add.contains(tag));
+            self.tags.names.extend(change.add.iter().cloned());
+            if self.agent_behind(&event.by).is_some() {
+                let rejected = &mut self.tags.rejected;
+                rejected.retain(|tag| !change.remove.contains(tag) && !change.add.contains(tag));
+                rejected.splice(..0, change.remove.iter().cloned());
+                rejected.truncate(TAGS_MAX);
+            }
+        }
     }
 }

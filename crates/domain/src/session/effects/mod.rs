@@ -2,16 +2,16 @@
 //! nothing about earlier requests must be remembered. The worker performs them.
 
 mod action;
-mod consults;
 mod identify;
 pub mod outbound;
 
-use holdfast_base::types::routing::RoutingRequest;
+use holdfast_base::types::routing::{Requirements, RoutingRequest};
 use holdfast_base::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq};
 
+use crate::session::event::{ConsultTarget, ReservationCommand};
+use crate::session::{OpenConsult, Session};
+
 pub use self::action::ActionRequest;
-use crate::session::Session;
-use crate::session::event::ReservationCommand;
 
 /// An effect, and the event that must be published before it is performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -126,5 +126,38 @@ impl Session {
             ..RoutingRequest::default()
         }));
         Some(PendingEffect { after: line.changed, what })
+    }
+}
+
+impl Session {
+    fn consult_effects(&self) -> impl Iterator<Item = PendingEffect> {
+        let waiting = self.consults().iter().filter(|consult| consult.colleague.is_none());
+        waiting.map(|consult| PendingEffect { after: consult.changed, what: self.consult_effect(consult) })
+    }
+
+    fn consult_effect(&self, consult: &OpenConsult) -> Effect {
+        match &consult.target {
+            ConsultTarget::Agent(agent) => {
+                let invitation = Invitation {
+                    reservation: consult.named_reservation(self.id),
+                    queue: self.place().unwrap_or_default().to_owned(),
+                    deadline: consult.deadline,
+                    weight: consult.weight,
+                    consult: consult.seq,
+                };
+                Effect::Invite { agent: agent.clone(), invitation }
+            }
+            ConsultTarget::Queue(queue) => Effect::Seek(Box::new(RoutingRequest {
+                queue: queue.clone(),
+                priority: consult.priority,
+                since: consult.since,
+                avoid: consult.avoid.clone(),
+                consult: Some(consult.seq),
+                unit: Some(self.unit().to_owned()),
+                requirements: Requirements { weight: consult.weight, ..Requirements::default() },
+                exclude: self.involved_agents(consult),
+                ..RoutingRequest::default()
+            })),
+        }
     }
 }

@@ -9,7 +9,6 @@
 //! | `origin` | Decides who wrote an email |
 //! | `quoted` | Collects the texts that a reply may quote |
 //! | `receive` | Decides where an email belongs, and converts it |
-//! | `envelope` | The headers and the HTML of a received email |
 //! | `thread` | Topics, Cc addresses, and emails for another person's thread |
 //! | `others` | Emails of our other mailboxes, and of people whom we have copied |
 //! | `review` | Lists what could not be read |
@@ -25,7 +24,6 @@
 mod check;
 mod connect;
 mod download;
-mod envelope;
 mod erasure;
 mod frame;
 mod imap;

@@ -2,14 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email as keys;
-use holdfast_domain::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
+use holdfast_domain::session::event::{CHANNEL_FILES, DeliveryReason, Envelope, HtmlOmitted, ReceiptStatus};
+use holdfast_mail::html::Withheld;
 use holdfast_mail::{
-    Body, Dmarc, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable,
+    Body, Dmarc, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable, credentials,
     lines_below_headers,
 };
 use holdfast_shard_api::messaging::inbound::{
@@ -17,9 +19,9 @@ use holdfast_shard_api::messaging::inbound::{
 };
 
 use super::check::TEST_SUBJECT;
+use super::download;
 use super::imap::Listed;
 use super::origin::Origin;
-use super::{download, envelope};
 use crate::channels::is_test_phrase;
 use crate::email::{ascii_address, is_bad_address};
 
@@ -214,7 +216,7 @@ impl Arrival<'_> {
             Err(why) => InboundKind::Unsupported(why.to_string()),
         };
         if let InboundKind::Message(message) = &mut content {
-            message.envelope = Some(envelope::of(email, origin).into());
+            message.envelope = Some(envelope_of(email, origin).into());
         }
         // A single recipient is the mailbox, perhaps under an alias.
         let recipients =
@@ -370,4 +372,32 @@ pub(super) fn is_same(one: &str, other: &str) -> bool {
 /// The entries that have a value.
 pub(super) fn present<const N: usize>(entries: [(&str, Option<String>); N]) -> BTreeMap<String, String> {
     entries.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect()
+}
+
+/// A colleague's forward is stored as the email within it, so the HTML and the Cc around that are left out.
+fn envelope_of(email: &Email, origin: &Origin<'_>) -> Envelope {
+    let headers = &email.headers;
+    let is_own = origin.forward.is_none();
+    let mut envelope = Envelope {
+        from: origin.sender.address.clone(),
+        from_name: origin.sender.name.clone().unwrap_or_default(),
+        to: headers.to.join(", "),
+        cc: if is_own { headers.cc.join(", ") } else { String::new() },
+        subject: origin.forward.map_or(&headers.subject, |forward| &forward.subject).clone(),
+        ..Envelope::default()
+    };
+    let Envelope { from, from_name, to, cc, subject, .. } = &mut envelope;
+    [from, from_name, to, cc, subject].into_iter().for_each(credentials::remove);
+    match email.body.as_ref().ok().and_then(|body| body.html.as_ref()).filter(|_| is_own) {
+        Some(Ok(html)) => {
+            envelope.html = Some(Bytes::copy_from_slice(&html.deflated));
+            envelope.probe.clone_from(&html.probe);
+        }
+        Some(Err(Withheld::TooLarge)) => envelope.html_omitted = Some(HtmlOmitted::TooLarge),
+        Some(Err(Withheld::Credential)) => envelope.html_omitted = Some(HtmlOmitted::Sensitive),
+        Some(Err(Withheld::Account)) => envelope.html_omitted = Some(HtmlOmitted::Account),
+        Some(Err(Withheld::Incomplete)) => envelope.html_omitted = Some(HtmlOmitted::Differs),
+        None => {}
+    }
+    envelope
 }

@@ -1,6 +1,5 @@
 //! Channels of the kind `smpp`. Every node keeps one bind for each, and sends over it segment by segment.
 
-mod cipher;
 mod receive;
 mod rows;
 

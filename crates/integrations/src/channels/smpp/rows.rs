@@ -5,11 +5,11 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_channel_adapters::{InboundEvent, Time};
+use holdfast_encryption::cipher::SingleUseCipher;
 use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::{Batch, Mutation, Slice, Table};
 
-use super::cipher::part_cipher;
 use crate::channels::{Account, Channels};
 
 const TABLE: Table = Table::SmsParts;
@@ -135,5 +135,27 @@ impl Host for ChannelRows<'_> {
 
     async fn submit(&self, event: InboundEvent) -> Result<(), Unavailable> {
         self.channels.receive(&self.account, event).await.map(drop).map_err(|_| Unavailable)
+    }
+}
+
+/// The cipher of one row. It and its keys are part of the storage format.
+fn part_cipher(hasher: &Hasher, channel: &str, row: &[u8]) -> SingleUseCipher {
+    SingleUseCipher::new(hasher.hash("sms part key", &[channel.as_bytes(), row]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Computed with the crypto module of Node.js.
+    const STORED: &[u8] = b"\xd4\x11\xb0\xf9\x83\x29\x47\xf9\x66\x58\xb0\xfb\x57\x5f\x5b\xb9\x23\x73";
+
+    #[test]
+    fn the_cipher_of_a_stored_part_never_changes() {
+        let cipher = |channel, row| part_cipher(&Hasher::new(&[7; 32]), channel, row);
+        assert_eq!(cipher("sms", b"row").encrypt(b"Hi"), STORED);
+        assert_eq!(cipher("sms", b"row").decrypt(STORED).unwrap(), b"Hi");
+        assert_eq!(cipher("other", b"row").decrypt(STORED), None);
+        assert_eq!(cipher("sms", b"new").decrypt(STORED), None);
     }
 }

@@ -2,7 +2,6 @@
 //! they are answered. Effects are always derived from the state, so a takeover loses none.
 
 pub(super) mod action;
-mod agents;
 mod attachments;
 pub(super) mod delivery;
 mod follow_up;
@@ -13,8 +12,8 @@ pub(super) mod routing;
 mod spam;
 
 use holdfast_base::limits;
-use holdfast_base::types::{JournalId, Seq, Time};
-use holdfast_domain::agent::event::AgentInput;
+use holdfast_base::types::{AgentId, Alert, Invitation, JournalId, Role, Seq, Time};
+use holdfast_domain::agent::event::{AgentInput, WorkbinAlert};
 use holdfast_domain::agent::{AgentEffect, PendingAgentEffect};
 use holdfast_domain::session::Effect;
 use holdfast_domain::session::input::FromAgent;
@@ -269,5 +268,30 @@ fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> O
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::ANNOUNCE_AFTER)))
         }
         AgentEffect::Gone => journal.announced.then(soon),
+    }
+}
+
+/// A session's invitations and alerts, which go straight to one agent's journal. Their times are converted
+/// to the wall clock.
+impl Worker {
+    fn invite(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut invitation: Invitation) {
+        let Some(session) = journal.session().map(|session| session.id()) else { return };
+        if self.should_send(journal, NoteTopic::Invite(invitation.reservation), NoteContent::Once) {
+            invitation.deadline = invitation.deadline.moved(self.clock_offset - journal.clock_offset);
+            let input = AgentInput::Invite { session, invitation };
+            self.services.local_shards.notify_agent(agent, ToAgent::Command(session, input));
+        }
+    }
+
+    fn alert(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut alert: Alert) {
+        if !self.should_send(journal, NoteTopic::Alert(alert.seq, agent.clone()), NoteContent::Once) {
+            return;
+        }
+        let Some(session) = journal.session() else { return };
+        alert.until = alert.until.moved(self.clock_offset - journal.clock_offset);
+        let customer = session.parties().find(|(party, _)| party.role == Role::Customer);
+        let nick = customer.map(|(party, _)| party.nick.clone());
+        let input = AgentInput::Alert(WorkbinAlert { session: session.id(), alert, nick });
+        self.services.local_shards.notify_agent(agent, ToAgent::Command(session.id(), input));
     }
 }

@@ -3,6 +3,5 @@
 pub(super) mod card;
 pub(super) mod iban;
 pub(super) mod national;
-mod networks;
 pub(super) mod phone;
 pub(super) mod security_code;

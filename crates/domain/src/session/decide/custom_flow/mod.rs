@@ -4,7 +4,6 @@
 
 mod actions;
 mod after_chat;
-mod answer_bot;
 mod bot_notice;
 mod outbound;
 mod questions;
@@ -344,4 +343,24 @@ impl<'a> DecisionBuilder<'a> {
 /// The audience of a step event. Customers see the event only if the step asks them a question.
 const fn step_audience(asks: bool) -> Audience {
     if asks { Audience::All } else { Audience::Staff }
+}
+
+impl Session {
+    /// Whether a conversation without a step goes to the bot. One that staff have started does not.
+    fn starts_with_answer_bot(&self, rules: &DecisionContext<'_>) -> bool {
+        rules.service.answer_bot
+            && self.phase == Phase::Online
+            && self.deferral().is_none()
+            && self.paused().is_none()
+            && !self.is_with_agents()
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// Continues at the queue of the built-in flow, or at its first step, which applies the opening hours.
+    fn leave_answer_bot(&mut self) {
+        self.remove_bot();
+        let step = if self.rules.open || self.state.is_with_agents() { "queue" } else { "greet" };
+        self.at_step_for(Audience::Staff, step.to_owned(), StepState::Begun);
+    }
 }
