@@ -23,6 +23,7 @@ IMAP_DATA = {
     b"FETCH": FETCHED % (len(EMAIL), len(EMAIL), EMAIL),
 }
 texts_by_recipient: dict[str, str] = {}
+pending_turns: list[str] = []
 
 
 def respond(request: BaseHTTPRequestHandler) -> tuple[int, object]:
@@ -30,6 +31,9 @@ def respond(request: BaseHTTPRequestHandler) -> tuple[int, object]:
     match request.path.split("/")[1]:
         case "model":
             return 200, {"choices": [{"message": {"content": "It is free [1]."}}]}
+        case "later":
+            pending_turns.append(request.headers["webhook-id"])
+            return 202, ""
         case "bot":
             return 200, {"acts": [{"action": "refund", "arguments": {}}]}
         case "partner":

@@ -182,7 +182,6 @@ class Scene(contextlib.ExitStack):
     )
     public_link = fixture(lambda self: self.file_link("customer", "public"))
     staff_link = fixture(lambda self: self.file_link("agent", "staff"))
-    turn = fixture(lambda self: f"{self.waiting}.9.1")
 
     def file_link(self, by: str, listener: str) -> str:
         link = self.call("GET /v1/sessions/{assigned}/files/{customer_file}", None, by, listener)
@@ -243,6 +242,11 @@ class Scene(contextlib.ExitStack):
     def identified(self) -> None:
         self.open("messages", identity="{identity}")
         self.poll(f"GET /v1/records?contact_id={self.event(type='identified')['contact_id']}", "{session}")
+
+    @fixture
+    def turn(self) -> str:
+        session = self.open("later")
+        return launcher.until("the turn", lambda: [it for it in mocks.pending_turns if session in it])[-1]
 
     @fixture
     def proposal(self) -> int:
